@@ -343,3 +343,18 @@ tests:
         exp_samples:
           - { labels: '{alertname="KontikiCertificateExpiresSoon", cluster="bad"}', value: 2 }
           - { labels: '{alertname="KontikiCertificateExpiring", cluster="bad"}', value: 1 }
+
+  - name: a prefix is near its quota
+    interval: 1m
+    input_series:
+      - series: 'kontiki_prefix_quota_highest_usage_ratio{job="kontiki", cluster="bad", instance="b1"}'
+        values: 0.9+0x30
+      - series: 'kontiki_prefix_quota_highest_usage_ratio{job="kontiki", cluster="bad", instance="b2"}'
+        values: 0.9+0x30
+      - series: 'kontiki_prefix_quota_highest_usage_ratio{job="kontiki", cluster="good", instance="g1"}'
+        values: 0.7+0x30
+    promql_expr_test:
+      - expr: count by (alertname, cluster) (ALERTS{alertstate="firing"})
+        eval_time: 15m
+        exp_samples:
+          - { labels: '{alertname="KontikiPrefixQuotaNearlyFull", cluster="bad"}', value: 1 }

@@ -48,6 +48,8 @@ export interface MemberParts {
   readonly rebuilds: Rebuilds;
   readonly clusterTrouble: ClusterTrouble;
   readonly candidacies: Candidacies;
+  /** Asks the other members. @returns the names of those that respond and do not enforce prefix quotas */
+  readonly membersWithoutQuotas: () => Promise<string[]>;
   /** Absent without `--emergency-compaction-retention`. */
   readonly emergencyCompaction?: EmergencyCompaction | undefined;
   readonly autopilot: {

@@ -5,13 +5,13 @@ import { kontiki, rpc, type ServiceDefinition } from '@kontiki/proto';
 import { type Request, ruleOf } from '@kontiki/rules';
 import { ManualClock } from '@kontiki/std/testing';
 import { describe, expect, it } from 'vitest';
+import { type AuthorizerDependencies, CallAuthorization } from '../src/admission/authorization.js';
 import { UserAuthentication } from '../src/consensus/user-authentication.js';
-import { type AuthorizerDependencies, CallAuthorization } from '../src/rpc/authorization.js';
 
 const INVALID = { code: 'INVALID_TOKEN' };
 const SERVICES: readonly ServiceDefinition[] = [
   ...[rpc.KVDefinition, rpc.LeaseDefinition, rpc.ClusterDefinition, rpc.MaintenanceDefinition, rpc.AuthDefinition],
-  ...[kontiki.RebuildsDefinition, kontiki.UsageDefinition],
+  ...[kontiki.RebuildsDefinition, kontiki.UsageDefinition, kontiki.QuotasDefinition],
 ];
 
 /** The parts of a member that admit calls. `ann` has a password, and `service` gets its tokens from elsewhere. */

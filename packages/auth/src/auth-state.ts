@@ -154,6 +154,11 @@ export class AuthState {
     return sortedByName(this.#roles);
   }
 
+  /** In no particular order, and therefore faster than {@link roles}. */
+  roleNames(): Iterable<string> {
+    return this.#roles.keys();
+  }
+
   /** @throws AuthError ROLE_EMPTY, ROLE_EXISTS */
   addRole(name: string): void {
     checkText(name, 'the name of a role');

@@ -8,6 +8,7 @@ import { checkChecklist } from './rules/checklist.js';
 import { aheadOfLeader, checkData, differentOrigins, hasEqualData } from './rules/different-data.js';
 import { checkEndpoints } from './rules/endpoints.js';
 import { checkPerformance } from './rules/performance.js';
+import { checkPrefixQuotas } from './rules/prefix-quotas.js';
 import { separateClusters } from './rules/separate-clusters.js';
 import { checkSettings } from './rules/settings.js';
 import { checkStorage } from './rules/storage.js';
@@ -20,6 +21,7 @@ const CLUSTER_RULES = [
   checkAvailability,
   checkData,
   checkStorage,
+  checkPrefixQuotas,
   checkPerformance,
   checkSettings,
   checkChecklist,

@@ -118,7 +118,14 @@ interface RaftFacts {
   roundTrips: Histogram;
 }
 
+/** A limit of 0 means that there is none. */
+export interface PrefixQuota extends Readonly<Record<'bytes' | 'keys' | 'maxBytes' | 'maxKeys', number>> {
+  readonly prefix: string;
+}
+
 interface StoreFacts {
+  /** Those that the user may see, and the names of the members that do not enforce them. */
+  prefixQuotas: { readonly quotas: readonly PrefixQuota[]; readonly notEnforcedBy: readonly string[] };
   revision: number;
   compactRevision: number;
   keys: number;

@@ -1,6 +1,6 @@
 import { ElectionDefinition } from '../src/gen/election.js';
 import { HealthDefinition } from '../src/gen/health.js';
-import { RebuildsDefinition, UsageDefinition } from '../src/gen/kontiki.js';
+import { QuotasDefinition, RebuildsDefinition, UsageDefinition } from '../src/gen/kontiki.js';
 import { LockDefinition } from '../src/gen/lock.js';
 import {
   AuthDefinition,
@@ -31,6 +31,7 @@ const SERVICES: readonly { readonly fullName: string; readonly methods: Readonly
     HealthDefinition,
     RebuildsDefinition,
     UsageDefinition,
+    QuotasDefinition,
   ];
 
 /** What each method does, by service and name. */
@@ -53,6 +54,9 @@ const PURPOSES: Readonly<Record<string, string>> = {
   'Cluster/MemberList': 'Lists the members',
   'Rebuilds/Start': "Replaces a member's data with a fresh copy from the cluster (Kontiki only)",
   'Rebuilds/List': 'Lists the rebuilds in progress (Kontiki only)',
+  'Quotas/Set': 'Creates or replaces the quota of a prefix',
+  'Quotas/Delete': 'Removes the quota of a prefix',
+  'Quotas/List': 'Lists the quotas of prefixes, with their usage',
   'Usage/Measure': 'Returns the size, history and recent writes of each folder under a prefix (Kontiki only)',
   'Cluster/MemberPromote': 'Promotes a learner to a voting member',
   'Maintenance/Alarm': 'Lists, raises and disarms alarms',

@@ -35,6 +35,7 @@ const SERVICES = [
   rpc.ClusterDefinition,
   kontiki.RebuildsDefinition,
   kontiki.UsageDefinition,
+  kontiki.QuotasDefinition,
   rpc.MaintenanceDefinition,
   rpc.AuthDefinition,
   lock.LockDefinition,

@@ -112,6 +112,24 @@ export function namespaceOf(prefix: string): Namespace {
     },
     ({ entries }) => removeFrom(...entries),
   );
+  const quotas = kontiki.QuotasDefinition.methods;
+  const addPrefix = (named: { prefix: Uint8Array } | undefined): void => {
+    if (named !== undefined) named.prefix = add(named.prefix);
+  };
+  method<kontiki.SetQuotaRequest, unknown>(
+    quotas.set,
+    ({ quota }) => addPrefix(quota),
+    () => {},
+  );
+  method<kontiki.DeleteQuotaRequest, unknown>(quotas.delete, addPrefix, () => {});
+  method<unknown, kontiki.ListQuotasResponse>(
+    quotas.list,
+    () => {},
+    (response) => {
+      response.quotas = response.quotas.filter(({ quota }) => equals(quota!.prefix.subarray(0, bytes.length), bytes));
+      for (const { quota } of response.quotas) quota!.prefix = remove(quota!.prefix);
+    },
+  );
   const locks = lock.LockDefinition.methods;
   method<lock.LockRequest, lock.LockResponse>(
     locks.lock,

@@ -126,6 +126,9 @@ const usage: Rules<typeof kontiki.UsageDefinition> = {
   measure: (caller, request) => caller.mustMay('read', measuredRange(request)),
 };
 
+/** The list has only the prefixes that the caller may read. */
+const quotas: Rules<typeof kontiki.QuotasDefinition> = { set: 'root', delete: 'root', list: 'known' };
+
 const RULES: ReadonlyMap<string, Readonly<Record<string, AccessRule>>> = new Map(
   (
     [
@@ -135,6 +138,7 @@ const RULES: ReadonlyMap<string, Readonly<Record<string, AccessRule>>> = new Map
       [rpc.ClusterDefinition, cluster],
       [kontiki.RebuildsDefinition, rebuilds],
       [kontiki.UsageDefinition, usage],
+      [kontiki.QuotasDefinition, quotas],
       [rpc.MaintenanceDefinition, maintenance],
       [rpc.AuthDefinition, auth],
       [health.HealthDefinition, healthChecks],

@@ -110,6 +110,7 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       ['consensus/'],
       ['membership/', 'maintenance/'],
       ['member-parts.ts', 'reads/'],
+      ['admission/'],
       ['rpc/', 'autopilot/'],
       ['gateway/', 'http/'],
       ['peers/'],

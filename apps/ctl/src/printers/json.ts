@@ -3,6 +3,7 @@ import { formatTime } from '../backup/format-time.js';
 import type { RevisionRange } from '../backup/restorable.js';
 import { type GoValue, omitEmpty, writeGoJson } from '../go/json.js';
 import type { Host } from '../host.js';
+import { quotaObjects } from './quota-rows.js';
 import type { PrinterOptions, Renderers, Results } from './results.js';
 
 type Json = { readonly [name: string]: GoValue | undefined };
@@ -77,7 +78,9 @@ export function jsonRenderers({ stdout }: Host, { isHex }: PrinterOptions): Rend
           phase: Object.keys(kontiki.Rebuild_Phase)[phase] ?? phase,
         })),
       ),
-    usage: ({ response: { header, entries, windowMs } }) =>
+    quotaList: ({ response: { quotas, notEnforcedBy } }) => write({ quotas: quotaObjects(quotas), notEnforcedBy }),
+    quotaChange: (result) => write({ ...result }),
+    usage: ({ response: { header, entries, windowMs }, quotas }) =>
       write({
         revision: header?.revision ?? 0,
         windowMs,
@@ -88,6 +91,7 @@ export function jsonRenderers({ stdout }: Host, { isHex }: PrinterOptions): Rend
           history: { ...history },
           written: { ...written },
         })),
+        ...(quotas && { quotas: quotaObjects(quotas) }),
       }),
     endpointHealth: (all) =>
       write(

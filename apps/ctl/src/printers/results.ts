@@ -38,7 +38,9 @@ export interface Results {
   readonly memberPromote: Identified<rpc.MemberPromoteResponse>;
   readonly memberList: WithResponse<rpc.MemberListResponse>;
   readonly rebuilds: WithResponse<kontiki.ListRebuildsResponse>;
-  readonly usage: WithResponse<kontiki.MeasureUsageResponse>;
+  readonly usage: WithResponse<kontiki.MeasureUsageResponse> & { readonly quotas?: readonly kontiki.QuotaUsage[] };
+  readonly quotaList: WithResponse<kontiki.ListQuotasResponse>;
+  readonly quotaChange: { readonly prefix: Uint8Array; readonly change: 'set' | 'deleted' };
   readonly endpointHealth: readonly EndpointHealth[];
   readonly endpointStatus: readonly EndpointResponse<rpc.StatusResponse>[];
   readonly endpointHashKv: readonly EndpointResponse<rpc.HashKVResponse>[];

@@ -3,6 +3,7 @@ import type { Host } from '../host.js';
 import { prefixEnd } from '../prefix-end.js';
 import { forCell, toText, writeStored } from '../text.js';
 import { backupLines } from './backup-lines.js';
+import { quotaRows } from './quota-rows.js';
 import type { PrinterOptions, Renderers } from './results.js';
 import { fileHashRows, hashRows, memberRows, type Rows, rebuildRows, snapshotRows, statusRows } from './rows.js';
 import { usageRows } from './usage-rows.js';
@@ -96,7 +97,14 @@ export function simpleRenderers({ stdout, stderr }: Host, { isHex }: PrinterOpti
     endpointHashKv: (all) => list(hashRows(all)),
     snapshotStatus: (status) => list(snapshotRows(status)),
     fileHash: (hash) => list(fileHashRows(hash)),
-    usage: ({ response }) => columns(usageRows(response)),
+    usage: ({ response, quotas }) => {
+      columns(usageRows(response));
+      if (quotas === undefined) return;
+      line('');
+      columns(quotaRows(quotas));
+    },
+    quotaList: ({ response }) => columns(quotaRows(response.quotas)),
+    quotaChange: ({ prefix, change }) => line(`Quota of ${toText(prefix)} ${change}`),
     rebuilds: ({ response }) => list(rebuildRows(response)),
     verification: (result) => verificationLines(result).forEach(line),
     backup: (listing) => backupLines(listing).forEach(line),

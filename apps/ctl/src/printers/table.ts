@@ -1,6 +1,7 @@
 import Table from 'cli-table3';
 import type { Host } from '../host.js';
 import { forCell } from '../text.js';
+import { quotaRows } from './quota-rows.js';
 import type { PrinterOptions, Renderers } from './results.js';
 import {
   backupRows,
@@ -25,7 +26,11 @@ export function tableRenderers({ stdout }: Host, _options: PrinterOptions): Rend
     endpointHashKv: (all) => draw(hashRows(all)),
     snapshotStatus: (status) => draw(snapshotRows(status)),
     fileHash: (hash) => draw(fileHashRows(hash)),
-    usage: ({ response }) => draw(usageRows(response)),
+    usage: ({ response, quotas }) => {
+      draw(usageRows(response));
+      if (quotas !== undefined) draw(quotaRows(quotas));
+    },
+    quotaList: ({ response }) => draw(quotaRows(response.quotas)),
     rebuilds: ({ response }) => draw(rebuildRows(response)),
     backup: (listing) => draw(backupRows(listing)),
   };

@@ -31,6 +31,7 @@ const READS: ReadonlySet<string> = new Set(
     rpc.AuthDefinition.methods.roleGet,
     rpc.AuthDefinition.methods.roleList,
     kontiki.UsageDefinition.methods.measure,
+    kontiki.QuotasDefinition.methods.list,
   ].map(({ path }) => path),
 );
 

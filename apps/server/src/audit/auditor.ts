@@ -17,6 +17,7 @@ const READ_METHODS: ReadonlySet<string> = new Set([
   'Cluster/MemberList',
   'Rebuilds/List',
   'Usage/Measure',
+  'Quotas/List',
   'Maintenance/Status',
   'Maintenance/Hash',
   'Maintenance/HashKV',

@@ -91,6 +91,12 @@ const rebuilds: Subjects<typeof kontiki.RebuildsDefinition> = {
 
 const usage: Subjects<typeof kontiki.UsageDefinition> = { measure: nothing };
 
+const quotas: Subjects<typeof kontiki.QuotasDefinition> = {
+  set: ({ quota }) => ({ target: { ...quota, prefix: new TextDecoder().decode(quota?.prefix) } }),
+  delete: ({ prefix }) => ({ target: { prefix: new TextDecoder().decode(prefix) } }),
+  list: nothing,
+};
+
 const maintenance: Subjects<typeof rpc.MaintenanceDefinition> = {
   alarm: ({ action, alarm, memberID }) => ({
     target: {
@@ -155,6 +161,7 @@ const SUBJECTS: ReadonlyMap<string, object> = new Map<string, object>([
   [rpc.ClusterDefinition.fullName, cluster],
   [kontiki.RebuildsDefinition.fullName, rebuilds],
   [kontiki.UsageDefinition.fullName, usage],
+  [kontiki.QuotasDefinition.fullName, quotas],
   [rpc.MaintenanceDefinition.fullName, maintenance],
   [rpc.AuthDefinition.fullName, auth],
   [health.HealthDefinition.fullName, healthChecks],

@@ -1,7 +1,7 @@
 import { type HttpHandler, onlyGet, type Routes } from '@kontiki/daemon/http';
 import { errors } from '@kontiki/proto';
+import type { Authorizer } from '../admission/authorization.js';
 import { metadataOf } from '../gateway/metadata.js';
-import type { Authorizer } from '../rpc/authorization.js';
 import { toRpcError } from '../rpc/errors.js';
 import type { SlowRequest } from '../rpc/slowest-requests.js';
 import { jsonResponse } from './response.js';

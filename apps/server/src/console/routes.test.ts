@@ -7,7 +7,7 @@ import { findRoute, type HttpRequest, type HttpResponse } from '@kontiki/daemon/
 import { MetricValue } from '@kontiki/daemon/metrics';
 import { ManualClock } from '@kontiki/std/testing';
 import { expect, it } from 'vitest';
-import type { CallAuthorization } from '../rpc/authorization.js';
+import type { CallAuthorization } from '../admission/authorization.js';
 import { ActivityRecorder } from './activity.js';
 import { readConsoleFiles } from './files.js';
 import type { ConsoleKeysPorts } from './keys.js';

@@ -2,13 +2,16 @@ import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 import { type HttpHandler, textResponse } from '@kontiki/daemon/http';
 import { Semaphore } from '@kontiki/std';
-import type { ServerMetrics } from '../observability/server-metrics.js';
+import type { ScrapeScope, ServerMetrics } from '../observability/server-metrics.js';
 import { negotiateMetricsFormat } from './metrics-format.js';
 
 const compress = promisify(gzip);
 
 /** `/metrics`, for any method as in etcd. Compressed if the client accepts gzip. */
-export function metricsHandler(metrics: Pick<ServerMetrics, 'scrape' | 'expose' | 'exposeProtobuf'>): HttpHandler {
+export function metricsHandler(
+  metrics: Pick<ServerMetrics, 'scrape' | 'expose' | 'exposeProtobuf'>,
+  scope?: ScrapeScope,
+): HttpHandler {
   // One at a time: each compression holds its text and 300 KB of zlib's.
   const compressions = new Semaphore(1);
   return async (request) => {
@@ -16,7 +19,7 @@ export function metricsHandler(metrics: Pick<ServerMetrics, 'scrape' | 'expose' 
     inFlight.add(1);
     try {
       const { protobuf, contentType } = negotiateMetricsFormat(request.headers.accept);
-      const expose = (): string | Uint8Array => (protobuf ? metrics.exposeProtobuf() : metrics.expose());
+      const expose = (): string | Uint8Array => (protobuf ? metrics.exposeProtobuf(scope) : metrics.expose(scope));
       const headers = { 'Content-Type': contentType };
       if (!acceptsGzip(request.headers['accept-encoding'])) {
         const body = expose();

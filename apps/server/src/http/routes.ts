@@ -18,7 +18,7 @@ export interface EndpointDependencies {
 export function metricsRoutes({ probe, metrics, logger }: EndpointDependencies): Routes {
   return new Map<string, HttpHandler>([
     ...healthRoutes(probe, metrics.health, logger),
-    ['/metrics', metricsHandler(metrics)],
+    ['/metrics', metricsHandler(metrics, 'monitoring')],
   ]);
 }
 
@@ -26,6 +26,7 @@ export function metricsRoutes({ probe, metrics, logger }: EndpointDependencies):
 export function clientRoutes(endpoints: EndpointDependencies): Routes {
   return new Map<string, HttpHandler>([
     ...metricsRoutes(endpoints),
+    ['/metrics', metricsHandler(endpoints.metrics, 'clients')],
     ['/version', versionHandler(endpoints.versions)],
     ['/debug/vars', debugVarsHandler(endpoints.raftStatus)],
   ]);

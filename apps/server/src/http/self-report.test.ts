@@ -1,8 +1,8 @@
 import type { HttpRequest } from '@kontiki/daemon/http';
 import { expect, it } from 'vitest';
+import type { CallCredentials } from '../admission/authorization.js';
 import { reportedSettingsOf } from '../config/reported-settings.js';
 import { RefusedPeers } from '../observability/refused-peers.js';
-import type { CallCredentials } from '../rpc/authorization.js';
 import { options } from '../testing/parse-options.js';
 import { type SelfReportPorts, selfReportHandler } from './self-report.js';
 

@@ -1,13 +1,13 @@
 import { hexId } from '@kontiki/cluster';
 import { type HttpHandler, type HttpRequest, onlyGet } from '@kontiki/daemon/http';
 import type { Clock } from '@kontiki/std';
+import type { Authorizer } from '../admission/authorization.js';
 import type { ReportedSettings } from '../config/reported-settings.js';
 import type { Parts } from '../member-parts.js';
 import type { ClientGate } from '../membership/client-gate.js';
 import { estimatedBytes } from '../memory/states.js';
 import type { RefusedPeers } from '../observability/refused-peers.js';
 import type { RangeScheduler } from '../reads/range-scheduler.js';
-import type { Authorizer } from '../rpc/authorization.js';
 
 /** A denial is confirmed with the leader first, and the report must not wait for one. */
 const AUTHORIZATION_TIMEOUT_MS = 500;

@@ -24,6 +24,8 @@ import type { StartedRaft } from './start-raft.js';
 /** How long a response about a lease waits until all committed entries are applied. */
 const APPLY_TIMEOUT_MS = 1000;
 const VERSION_TIMEOUT_MS = 2000;
+/** Well below the time that `kontikictl doctor` waits for an endpoint. */
+const QUOTA_SUPPORT_TIMEOUT_MS = 500;
 
 interface Inputs {
   readonly storage: MemberStorage;
@@ -91,6 +93,14 @@ export function createParts(context: StartContext, inputs: Inputs): CreatedParts
     ...{ consensus, store, leases, auth, membership, alarms, database, snapshots, quota, trouble, clusterTrouble },
     ...createProcedures(context, { ...inputs, consensus, clusterTrouble, proposer, passwords }),
     memory: inputs.memory,
+    async membersWithoutQuotas() {
+      const others = membership.list().filter(({ id }) => id !== memberId);
+      const statuses = await Promise.all(
+        // Nothing is known about a member that does not respond.
+        others.map(({ peerUrls }) => remote.status(peerUrls, QUOTA_SUPPORT_TIMEOUT_MS).catch(() => undefined)),
+      );
+      return others.filter((_, at) => statuses[at] && !statuses[at].enforcesQuotas).map(({ name }) => name);
+    },
     installer: inputs.raft.installer,
     rejoinReadiness: (sizeBytes) => rejoinReadiness(context, storage.dataDir, sizeBytes),
   };

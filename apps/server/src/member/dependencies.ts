@@ -138,7 +138,7 @@ export interface PeerClientPort {
   status(
     peerUrls: readonly string[],
     timeoutMs: number,
-  ): Promise<Pick<MemberStatus, 'trouble' | 'version' | 'candidacy'>>;
+  ): Promise<Pick<MemberStatus, 'trouble' | 'version' | 'candidacy' | 'enforcesQuotas'>>;
   reachesMajority(peerUrls: readonly string[], without: bigint, timeoutMs: number): Promise<boolean>;
   isDowngrading(peerUrls: readonly string[], timeoutMs: number): Promise<boolean>;
   renewLease(peerUrls: readonly string[], id: bigint, timeoutMs: number, signal?: AbortSignal): Promise<number>;

@@ -26,6 +26,8 @@ export interface MemoryShares {
   readonly requests: number;
   /** Long requests that are being received or handled. Each is copied several times on its way to the files. */
   readonly longRequests: number;
+  /** Writes that wait for the quota of their prefix. */
+  readonly delayedWrites: number;
   /** Responses that clients have not read. */
   readonly responses: number;
   /** One response that the gateway converts whole, which takes five times its size. Longer ones are converted in chunks. */
@@ -61,6 +63,7 @@ export function sharesOf(budgetBytes: number = Number.POSITIVE_INFINITY): Memory
     unwrittenCopies: share(32, 2, 64),
     requests: share(5, 32, 512),
     longRequests: share(32, 4, 64),
+    delayedWrites: share(32, 4, 128),
     // Clients can keep it full, and writes must go on beside it.
     responses: share(2, 32, 1024, 192 * MIB),
     jsonResponse: share(1024, 1 / 8, 1, 0),

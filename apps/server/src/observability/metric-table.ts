@@ -127,6 +127,9 @@ export const METRICS: readonly MetricSpec[] = [
       ['ca', 'name'],
     ],
     ['kontiki_server_client_gate', '1 for the current state of this member; only `serving` admits clients', ['state']],
+    ['kontiki_prefix_quota_highest_usage_ratio', 'The share of its quota that the fullest prefix uses'],
+    ['kontiki_prefix_quota_limit', 'A limit of a prefix quota, by the name of its flag', ['prefix', 'limit']],
+    ['kontiki_prefix_quota_usage', 'Bytes or keys that a prefix with a quota holds', ['prefix', 'limit']],
     ['kontiki_server_flood_paced', '1 while --flood-pause throttles busy clients'],
     ['kontiki_server_leader_priority', 'The value of --leader-priority'],
     [
@@ -147,6 +150,13 @@ export const METRICS: readonly MetricSpec[] = [
   ),
   ...rows(
     'counter',
+    [
+      'kontiki_prefix_quota_written_total',
+      'Puts, or their bytes, applied to a prefix with a quota',
+      ['prefix', 'limit'],
+    ],
+    ['kontiki_prefix_quota_delayed_total', 'Writes that this member delayed for the rate of a prefix', ['prefix']],
+    ['kontiki_prefix_quota_refused_total', 'Writes that this member refused for the size of a prefix', ['prefix']],
     ['kontiki_server_memory_refusals_total', 'Requests refused because the member was at its memory budget'],
     ['etcd_debugging_lease_granted_total', 'Leases granted'],
     ['etcd_debugging_lease_renewed_total', 'Leases renewed while this member was the leader'],

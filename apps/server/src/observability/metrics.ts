@@ -12,7 +12,7 @@ import {
 import { assert, type Histogram } from '@kontiki/std';
 import { GrpcMetrics } from './grpc-metrics.js';
 import { METRICS, PROCESS_METRICS } from './metric-table.js';
-import type { LiveGauge, ServerMetrics } from './server-metrics.js';
+import type { LiveGauge, ScrapeScope, ServerMetrics } from './server-metrics.js';
 
 export interface MetricsDependencies {
   readonly readStats: () => ProcessStats;
@@ -82,8 +82,8 @@ export function createMetrics(
     loop.reset();
   };
   const collectors: Parameters<ServerMetrics['onScrape']>[0][] = [readProcess];
-  const readFamilies = (): readonly MetricFamily[] => {
-    for (const collect of collectors) collect(family);
+  const readFamilies = (scope: ScrapeScope = 'clients'): readonly MetricFamily[] => {
+    for (const collect of collectors) collect(family, scope);
     return [...families.values()].filter(({ spec }) => !unavailable.has(spec.name));
   };
 
@@ -255,8 +255,8 @@ export function createMetrics(
       inFlight: value('promhttp_metric_handler_requests_in_flight'),
       handled: (code) => value('promhttp_metric_handler_requests_total', String(code)),
     },
-    expose: () => expose(readFamilies()),
-    exposeProtobuf: () => exposeProtobuf(readFamilies()),
+    expose: (scope) => expose(readFamilies(scope)),
+    exposeProtobuf: (scope) => exposeProtobuf(readFamilies(scope)),
     series: (name) => family(name).series(),
     onScrape: (collect) => void collectors.push(collect),
     close: () => loop?.disable(),

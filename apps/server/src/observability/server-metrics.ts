@@ -143,13 +143,16 @@ export interface ServerMetrics {
   readonly grpc: GrpcMetrics;
   readonly scrape: ScrapeMetrics;
   /** Prometheus' text format, sorted by name. */
-  expose(): string;
+  expose(scope?: ScrapeScope): string;
   /** Prometheus' length-delimited protobuf, sorted by name. */
-  exposeProtobuf(): Uint8Array;
+  exposeProtobuf(scope?: ScrapeScope): Uint8Array;
   /** The current values of one metric. */
   series(name: string): readonly Series[];
   /** Calls `collect` before each scrape, for metrics whose series come and go. */
-  onScrape(collect: (family: (name: string) => MetricFamily) => void): void;
+  onScrape(collect: (family: (name: string) => MetricFamily, scope: ScrapeScope) => void): void;
   /** Stops measuring the event loop. */
   close(): void;
 }
+
+/** Who can read a scrape: every client at a client URL (the default), or whoever reaches `--listen-metrics-urls`. */
+export type ScrapeScope = 'clients' | 'monitoring';

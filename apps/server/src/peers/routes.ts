@@ -1,8 +1,8 @@
 import { type HttpHandler, type Routes, textResponse } from '@kontiki/daemon/http';
 import type { Lifetime } from '@kontiki/daemon/tls';
+import { CallAuthorization } from '../admission/authorization.js';
 import { downgradeHandler } from '../http/version.js';
 import type { Parts } from '../member-parts.js';
-import { CallAuthorization } from '../rpc/authorization.js';
 import { CORRUPT_PATH, corruptionReportHandler } from './corruption-report.js';
 import { hashKvHandler } from './hashkv.js';
 import { LEASE_BATCH_PATH, leaseBatchHandler } from './lease-batch.js';

@@ -19,6 +19,8 @@ export interface MemberStatus {
   readonly expiry?: Expiry;
   /** Absent if it would be empty. */
   readonly candidacy?: Candidacy;
+  /** Absent for etcd, and for releases without prefix quotas. */
+  readonly enforcesQuotas?: true;
 }
 
 type Expiry = Omit<Lifetime, 'key'>;
@@ -35,6 +37,7 @@ export function memberStatusOf(
   const candidacy = member.candidacies.own;
   return {
     version: KONTIKI_VERSION,
+    enforcesQuotas: true,
     sizeBytes: member.database.sizeBytes(),
     usedBytes: member.database.sizeInUseBytes(),
     lags: Object.fromEntries(followers.map(({ id, match }) => [hexId(id), Math.max(0, commit - match)])),
@@ -62,6 +65,7 @@ export function parseStatus({
   trouble,
   expiry,
   candidacy,
+  enforcesQuotas,
 }: Readonly<Record<string, unknown>>): MemberStatus | undefined {
   if (typeof version !== 'string' || !isCount(sizeBytes) || !isCount(usedBytes)) return undefined;
   if (typeof lags !== 'object' || lags === null || !Object.values(lags).every(isCount)) return undefined;
@@ -70,6 +74,7 @@ export function parseStatus({
     sizeBytes,
     usedBytes,
     lags: lags as Readonly<Record<string, number>>,
+    ...(enforcesQuotas === true && { enforcesQuotas: true as const }),
     ...(isExpiry(expiry) && { expiry: expiryOf(expiry) }),
     ...(candidacy !== undefined && { candidacy: parseCandidacy(candidacy) }),
   };

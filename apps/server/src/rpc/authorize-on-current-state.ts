@@ -18,6 +18,7 @@ const ADMITTED_LOCALLY: ReadonlySet<string> = new Set(
     // These read the local copy. Linearizable requests are checked again after their own read barrier.
     ...[KV.range, KV.rangeStream, rpc.WatchDefinition.methods.watch, kontiki.UsageDefinition.methods.measure],
     ...[LEASE.leaseLeases, LEASE.leaseTimeToLive, rpc.ClusterDefinition.methods.memberList],
+    kontiki.QuotasDefinition.methods.list,
     // These concern only this member, and must work without a quorum.
     ...[MAINTENANCE.status, MAINTENANCE.hash, MAINTENANCE.hashKV, MAINTENANCE.snapshot, MAINTENANCE.defragment],
     // These need no permission. Locks and elections call other methods on behalf of their caller.

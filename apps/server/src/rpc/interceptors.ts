@@ -4,6 +4,7 @@ import { type AnyMethodDefinition, errors, kontiki, rpc, type ServiceDefinition 
 import type { Counter } from '@kontiki/std';
 import type { Consensus } from '../consensus/consensus.js';
 import { ServerError } from '../errors.js';
+import type { Parts } from '../member-parts.js';
 import type { ClientGate } from '../membership/client-gate.js';
 import type { RpcMetrics } from './metrics.js';
 import type { Call } from './service.js';
@@ -59,6 +60,15 @@ export function refuseUntilGateOpens(gate: ClientGate): Interceptor {
     if (!gate.isOpen)
       throw new RpcError(errors.GrpcCode.Unavailable, `etcdserver: ${gate.refusal}; use another member`);
   };
+}
+
+const { put, txn } = rpc.KVDefinition.methods;
+const WRITES: ReadonlySet<string> = new Set([put.path, txn.path, rpc.LeaseDefinition.methods.leaseGrant.path]);
+
+/** Delays the writes of a member at its quota or memory budget while an emergency compaction makes room. */
+export function waitForRoom({ emergencyCompaction }: Parts<'emergencyCompaction'>): Interceptor {
+  return (_service, { path }) =>
+    emergencyCompaction !== undefined && WRITES.has(path) ? () => emergencyCompaction.waitForRoom() : undefined;
 }
 
 /** Besides the KV service. A small member waits for running scans before it loads a snapshot, so none may begin then. */

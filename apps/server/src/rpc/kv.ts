@@ -1,8 +1,6 @@
 import { fromEtcd, MvccError } from '@kontiki/mvcc';
 import { rpc } from '@kontiki/proto';
 import {
-  checkDelete,
-  checkPut,
   checkRange,
   checkTxn,
   fromProtoTxn,
@@ -14,25 +12,20 @@ import {
   type WriteReply,
 } from '@kontiki/rules';
 import type { Histogram } from '@kontiki/std';
-import { putsOf } from '../apply/puts-of.js';
-import { costOfPut, costOfTxn } from '../apply/quota.js';
+import { WriteAdmission, type WriteAdmissionOptions } from '../admission/write-admission.js';
 import type { ResponseFields, Waiter } from '../apply/waiter.js';
 import type { Reader } from '../consensus/read-barrier.js';
 import { ServerError } from '../errors.js';
 import type { Parts } from '../member-parts.js';
 import type { PlannedResponse, PlanSender } from '../reads/plan-sender.js';
 import type { RangeScheduler } from '../reads/range-scheduler.js';
-import { checkCopiedValues, checkDeletes, checkMemory, copiesSeveralValues } from './check-memory.js';
-import { checkQuota } from './check-quota.js';
 import { getFastPath } from './get-fast-path.js';
 import { type RangeStreamOptions, streamRange } from './range-stream.js';
 import { ResponseWithHeader } from './response-with-header.js';
 import { type FastPath, type Handlers, type Service, service, type UnaryCall } from './service.js';
 import { writeFastPaths } from './write-fast-paths.js';
 
-export interface KvOptions {
-  /** Limit for the compares, and for the operations of each branch. */
-  readonly maxTxnOps: number;
+export interface KvOptions extends WriteAdmissionOptions {
   /** Decides when reads of several keys may use a time slice. */
   readonly scheduler: RangeScheduler;
   readonly plans: PlanSender;
@@ -47,7 +40,8 @@ export function kvService(
   const headers = new HeaderField(member.consensus);
   const { scheduler, plans, rangeSeconds: seconds } = options;
   const ranges: RangeDependencies = { member, headers, scheduler, plans, seconds };
-  const { put, txn } = writeFastPaths(member, (call) => new Operation(ranges, call));
+  const admission = new WriteAdmission(member, options);
+  const { put, txn } = writeFastPaths(admission, (call) => new Operation(ranges, call));
   const untilCompacted = (own?: Promise<unknown>): Promise<void> =>
     member.quota.unlessDiskFull(() => {
       // Waiting for all compactions also ends their rests.
@@ -68,30 +62,14 @@ export function kvService(
       return stream.receive((request) => streamRange(ranges, request, stream));
     },
 
-    put(request, call) {
-      checkQuota(member, costOfPut(request));
-      if (member.memory?.isLow) checkMemory(member, [request]);
-      checkPut(request);
-      member.consensus.submit('put', call.message, new Operation(ranges, call), call.by);
-      return undefined;
-    },
+    put: (request, call) => void admission.put(request, call, new Operation(ranges, call)),
 
-    deleteRange(request, call) {
-      checkDelete(request);
-      checkDeletes(member, request);
-      member.consensus.submit('deleteRange', call.message, new Operation(ranges, call), call.by);
-      return undefined;
-    },
+    deleteRange: (request, call) => void admission.deleteRange(request, call, new Operation(ranges, call)),
 
     txn(request, call) {
-      checkQuota(member, costOfTxn(request));
-      if (member.memory?.isLow) checkMemory(member, putsOf(request));
+      if (!isReadOnly(request)) return void admission.txn(request, call, new Operation(ranges, call));
       checkTxn(request, options.maxTxnOps);
-      checkDeletes(member, request);
-      if (isReadOnly(request)) readTxn(ranges, request, call).catch((error) => call.fail(error));
-      else if (copiesSeveralValues(request))
-        submitIfCopiesFit(ranges, request, call).catch((error) => call.fail(error));
-      else member.consensus.submit('txn', call.message, new Operation(ranges, call), call.by);
+      readTxn(ranges, request, call).catch((error) => call.fail(error));
       return undefined;
     },
 
@@ -238,11 +216,6 @@ function planResponse(
   const maxWholeBytes = Math.min(ofMember, call.maxWholeBytes ?? ofMember);
   const options = { reader, header: headers.encode(revision), maxWholeBytes, fillsCaches };
   return { reader, revision, measurement: measureResponse(outcome, options) };
-}
-
-async function submitIfCopiesFit(ranges: RangeDependencies, request: rpc.TxnRequest, call: UnaryCall): Promise<void> {
-  await checkCopiedValues(ranges.member, request);
-  if (!call.cancelled) ranges.member.consensus.submit('txn', call.message, new Operation(ranges, call), call.by);
 }
 
 async function readTxn(ranges: RangeDependencies, request: rpc.TxnRequest, call: UnaryCall): Promise<void> {

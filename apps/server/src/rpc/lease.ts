@@ -2,14 +2,12 @@ import { single } from '@kontiki/mvcc';
 import { KeepAliveResponseFields, rpc } from '@kontiki/proto';
 import { CallerPermissions, checkKeepAlivePermission, HeaderField, header } from '@kontiki/rules';
 import type { Counter } from '@kontiki/std';
-import { costOfLease } from '../apply/quota.js';
+import { lackOfMemory } from '../admission/errors.js';
+import { admitLeaseGrant } from '../admission/write-admission.js';
 import { LEASE_NOT_FOUND_TTL } from '../consensus/lease-forwarder.js';
 import { RenewalStream } from '../consensus/renewal-stream.js';
 import { TimeToLiveEncoder } from '../consensus/time-to-live.js';
 import type { Parts } from '../member-parts.js';
-import { checkLeaseGrant } from './check-memory.js';
-import { checkQuota } from './check-quota.js';
-import { lackOfMemory } from './errors.js';
 import { encodeLeaseList } from './lease-list.js';
 import { respondEncoded } from './respond-encoded.js';
 import { ResponseWithHeader } from './response-with-header.js';
@@ -44,8 +42,7 @@ export function leaseService(
   };
   return service(rpc.LeaseDefinition, {
     async leaseGrant(request, call) {
-      checkQuota(member, costOfLease());
-      checkLeaseGrant(member, request);
+      admitLeaseGrant(member, request);
       const reply = await member.consensus.leaseGrant(
         request.ID === 0n ? { ...request, ID: unusedId(member) } : request,
         call,

@@ -3,8 +3,8 @@ import type { Identity } from '@kontiki/auth';
 import type { MessageSource } from '@kontiki/grpc';
 import type { AnyMethodDefinition, RequestOf, ResponseOf, ServiceDefinition } from '@kontiki/proto';
 import type { Caller, EncodedParts } from '@kontiki/rules';
+import type { CallAuthorization } from '../admission/authorization.js';
 import type { OutgoingMessage } from '../reads/calls.js';
-import type { CallAuthorization } from './authorization.js';
 
 export type { OutgoingMessage };
 
@@ -62,6 +62,8 @@ export interface UnaryCall extends Call {
    * @param summary  replaces the decoded request, for the logs
    */
   releaseRequest(summary: unknown): void;
+  /** Like {@link releaseRequest}, but `message` becomes a copy. The handler must limit the memory of such calls. */
+  detachRequest(): void;
 }
 
 /** A streaming call. */

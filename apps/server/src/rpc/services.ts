@@ -1,9 +1,13 @@
 import type { EventPacing } from '@kontiki/rules';
 import type { Clock, Logger, Random } from '@kontiki/std';
+import { lackOfMemory } from '../admission/errors.js';
+import { QuotaGate } from '../admission/quotas/quota-gate.js';
+import { collectQuotas } from '../admission/quotas/quota-metrics.js';
+import { QuotaTable } from '../admission/quotas/quota-table.js';
 import { clientLimitsOf } from '../config/client-limits.js';
 import type { ServerOptions } from '../config/options.js';
 import type { MemberParts } from '../member-parts.js';
-import { maxSnapshotsOf } from '../memory/shares.js';
+import { maxSnapshotsOf, sharesOf } from '../memory/shares.js';
 import type { ServerMetrics } from '../observability/server-metrics.js';
 import { LongEvents } from '../reads/long-events.js';
 import type { PlanSender } from '../reads/plan-sender.js';
@@ -13,13 +17,13 @@ import { CandidateTurns } from './candidate-turns.js';
 import { clusterService } from './cluster.js';
 import type { Methods } from './delegated-calls.js';
 import { electionService } from './election.js';
-import { lackOfMemory } from './errors.js';
 import { healthService, ServingStatus } from './health.js';
 import { kvService } from './kv.js';
 import { leaseService } from './lease.js';
 import { limitUsage } from './limit-usage.js';
 import { lockService } from './lock.js';
 import { maintenanceService } from './maintenance.js';
+import { quotasService } from './quotas.js';
 import { rebuildsService } from './rebuilds.js';
 import type { RecentRevisions } from './recent-revisions.js';
 import type { Service } from './service.js';
@@ -45,7 +49,7 @@ export interface ServiceDependencies {
   /** Number of unary calls that wait for their response. */
   openCalls(): number;
   hasInvalidCertificateFiles(): boolean;
-  readonly metrics: Pick<ServerMetrics, 'service' | 'watch' | 'lease'>;
+  readonly metrics: Pick<ServerMetrics, 'service' | 'watch' | 'lease' | 'onScrape'>;
 }
 
 /** Creates all gRPC services. */
@@ -65,9 +69,13 @@ export function createServices(
   const turns = new CandidateTurns(clock, () => member.memory?.poll().pauseMs ?? 0);
   const limits = clientLimitsOf(options);
   const pausesForDefrag = options.featureGates.get('StopGRPCServiceOnDefrag') === true;
+  const table = new QuotaTable(member);
+  const maxWaitingBytes = sharesOf(options.limits.memoryBudgetBytes).delayedWrites;
+  metrics.onScrape((family, scope) => collectQuotas(family, table, scope === 'monitoring' || !member.auth.enabled));
   return [
     kvService(member, {
       maxTxnOps: options.limits.maxTxnOps,
+      quotas: new QuotaGate(member, { table, clock, maxWaitingBytes }),
       scheduler,
       plans,
       rangeSeconds: metrics.service.rangeSeconds,
@@ -92,6 +100,7 @@ export function createServices(
     clusterService(member),
     rebuildsService(member),
     usageService(member, { scheduler, recentRevisions }),
+    quotasService(member, table),
     maintenanceService(member, {
       clock,
       logger,

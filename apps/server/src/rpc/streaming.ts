@@ -4,8 +4,8 @@ import type { MessageSource, Method, StreamCall as RawStream } from '@kontiki/gr
 import { type AnyMethodDefinition, errors, type ServiceDefinition } from '@kontiki/proto';
 import { type AccessRule, EncodedParts, ruleOf } from '@kontiki/rules';
 import type { Clock } from '@kontiki/std';
+import type { Authorizer, CallAuthorization } from '../admission/authorization.js';
 import type { Auditor, MethodAudit, StreamAudit } from '../audit/auditor.js';
-import type { Authorizer, CallAuthorization } from './authorization.js';
 import { toRpcError } from './errors.js';
 import { GrpcCall } from './grpc-call.js';
 import { type Check, checksOf, type Interceptor, runChecks } from './interceptors.js';

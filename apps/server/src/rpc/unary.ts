@@ -4,8 +4,8 @@ import type { MessageSource, Method, UnaryCall as RawCall } from '@kontiki/grpc'
 import { type AnyMethodDefinition, errors, type ServiceDefinition } from '@kontiki/proto';
 import { type AccessRule, type Reply, ruleOf } from '@kontiki/rules';
 import type { Clock } from '@kontiki/std';
+import type { Authorizer, CallAuthorization } from '../admission/authorization.js';
 import type { Auditor, MethodAudit } from '../audit/auditor.js';
-import type { Authorizer, CallAuthorization } from './authorization.js';
 import { toRpcError } from './errors.js';
 import { GrpcCall } from './grpc-call.js';
 import { type Check, checksOf, type Interceptor, runChecks } from './interceptors.js';
@@ -76,6 +76,8 @@ class GrpcUnaryCall extends GrpcCall implements UnaryCall {
   #request: unknown;
   /** The fast path that the request matches. */
   #fastPath: FastPath | undefined;
+  /** The encoded request, once the transport has released it. */
+  #detached: Uint8Array | undefined;
   #isValid = false;
   #hasFailed = false;
   /** `undefined` while authentication is disabled. */
@@ -89,7 +91,7 @@ class GrpcUnaryCall extends GrpcCall implements UnaryCall {
   }
 
   get message(): Uint8Array {
-    return this.#raw.message;
+    return this.#detached ?? this.#raw.message;
   }
 
   get by(): Identity | undefined {
@@ -198,6 +200,12 @@ class GrpcUnaryCall extends GrpcCall implements UnaryCall {
   releaseRequest(summary: unknown): void {
     this.#request = summary;
     this.#raw.releaseRequest?.();
+  }
+
+  detachRequest(): void {
+    // A short message can keep a whole receive buffer in memory, and so can the views of its decoded form.
+    this.#detached = new Uint8Array(this.message);
+    this.releaseRequest(this.#request && decode(this.#method.method, this.#detached));
   }
 
   #respond(response: unknown): void {

@@ -1,3 +1,4 @@
+import { createAuthorizer } from '../admission/authorization.js';
 import { AuditLog } from '../audit/audit-log.js';
 import { Auditor } from '../audit/auditor.js';
 import { clientLimitsOf, limitTrailersOf } from '../config/client-limits.js';
@@ -12,10 +13,14 @@ import { EventPacer } from '../memory/event-pacer.js';
 import { sharesOf } from '../memory/shares.js';
 import { PlanSender } from '../reads/plan-sender.js';
 import { RangeScheduler } from '../reads/range-scheduler.js';
-import { createAuthorizer } from '../rpc/authorization.js';
 import { authorizeOnCurrentState } from '../rpc/authorize-on-current-state.js';
-import { waitForRoom } from '../rpc/check-quota.js';
-import { countClient, refuseOnLearner, refuseUntilGateOpens, waitWhilePaused } from '../rpc/interceptors.js';
+import {
+  countClient,
+  refuseOnLearner,
+  refuseUntilGateOpens,
+  waitForRoom,
+  waitWhilePaused,
+} from '../rpc/interceptors.js';
 import { refuseOutOfService } from '../rpc/out-of-service.js';
 import { RecentRevisions } from '../rpc/recent-revisions.js';
 import { requireLeader } from '../rpc/require-leader.js';

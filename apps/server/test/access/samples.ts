@@ -132,6 +132,12 @@ const usage: Samples<typeof kontiki.UsageDefinition> = {
   ],
 };
 
+const quotas: Samples<typeof kontiki.QuotasDefinition> = {
+  set: one({}, 'to manage'),
+  delete: one({ prefix: bytes('p/') }, 'to manage'),
+  list: one({}, 'to be known'),
+};
+
 const maintenance: Samples<typeof rpc.MaintenanceDefinition> = {
   alarm: [
     { request: {}, needs: ['a login'] },
@@ -178,6 +184,7 @@ export const SAMPLES: readonly MethodSample[] = (
     [rpc.ClusterDefinition, cluster],
     [kontiki.RebuildsDefinition, rebuilds],
     [kontiki.UsageDefinition, usage],
+    [kontiki.QuotasDefinition, quotas],
     [rpc.MaintenanceDefinition, maintenance],
     [lock.LockDefinition, locks],
     [election.ElectionDefinition, elections],

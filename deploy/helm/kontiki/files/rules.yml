@@ -139,6 +139,14 @@ groups:
           summary: The data of {{ $labels.instance }} will exceed its quota within a day
           description: The data itself grows, so defragmentation does not help. Compact, delete keys or raise the quota.
           guide: docs/guides/disk-full.md
+      - alert: KontikiPrefixQuotaNearlyFull
+        expr: max by (cluster) (kontiki_prefix_quota_highest_usage_ratio{job="kontiki"}) >= 0.8
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: A prefix uses {{ $value | humanizePercentage }} of its quota
+          description: Find it with "kontikictl quota list". Delete some of its keys, or raise its quota.
+          guide: docs/reference/quotas.md#a-prefix-is-full
       - alert: KontikiMemoryRefusals
         expr: increase(kontiki_server_memory_refusals_total{job="kontiki"}[5m]) > 0
         labels: { severity: warning }

@@ -110,6 +110,59 @@ export interface MeasureUsageResponse {
   windowMs: number;
 }
 
+/** A limit of 0 means that there is none. */
+export interface Quota {
+  prefix: Uint8Array;
+  /** Of the existing keys and their values. */
+  maxBytes: number;
+  maxKeys: number;
+  /** Puts per second, in the whole cluster. */
+  maxWrites: number;
+  /** Bytes of their keys and values per second. */
+  maxWriteBytes: number;
+}
+
+export interface QuotaUsage {
+  quota: Quota | undefined;
+  bytes: number;
+  keys: number;
+  /** The member is still counting, so bytes and keys are not exact yet. */
+  counting: boolean;
+}
+
+export interface SetQuotaRequest {
+  quota: Quota | undefined;
+}
+
+export interface SetQuotaResponse {
+  header: ResponseHeader | undefined;
+}
+
+export interface DeleteQuotaRequest {
+  prefix: Uint8Array;
+}
+
+export interface DeleteQuotaResponse {
+  header: ResponseHeader | undefined;
+}
+
+export interface ListQuotasRequest {
+  /** Responds with what this member has, also without a leader. */
+  local: boolean;
+  /** Asks the other members whether they enforce quotas. */
+  checkMembers: boolean;
+}
+
+export interface ListQuotasResponse {
+  header:
+    | ResponseHeader
+    | undefined;
+  /** In the order of their prefixes. */
+  quotas: QuotaUsage[];
+  /** With checkMembers: the names of the reachable members that do not enforce quotas. */
+  notEnforcedBy: string[];
+}
+
 function createBaseRebuild(): Rebuild {
   return { ID: 0n, replacementID: 0n, name: "", peerURLs: [], phase: 0 };
 }
@@ -724,6 +777,484 @@ export const MeasureUsageResponse: MessageFns<MeasureUsageResponse> = {
   },
 };
 
+function createBaseQuota(): Quota {
+  return { prefix: EMPTY, maxBytes: 0, maxKeys: 0, maxWrites: 0, maxWriteBytes: 0 };
+}
+
+export const Quota: MessageFns<Quota> = {
+  encode(message: Quota, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.prefix.length !== 0) {
+      writer.uint32(10).bytes(message.prefix);
+    }
+    if (message.maxBytes !== 0) {
+      writer.uint32(16).int64Number(message.maxBytes);
+    }
+    if (message.maxKeys !== 0) {
+      writer.uint32(24).int64Number(message.maxKeys);
+    }
+    if (message.maxWrites !== 0) {
+      writer.uint32(32).int64Number(message.maxWrites);
+    }
+    if (message.maxWriteBytes !== 0) {
+      writer.uint32(40).int64Number(message.maxWriteBytes);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): Quota {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const outer = reader.enter(length);
+    const message = createBaseQuota();
+    while (reader.pos < reader.end) {
+      const tag = reader.tag();
+      switch (tag >>> 3) {
+        case 1: {
+          if (tag !== 10) {
+            break;
+          }
+
+          message.prefix = reader.bytes();
+          continue;
+        }
+        case 2: {
+          if (tag !== 16) {
+            break;
+          }
+
+          message.maxBytes = reader.int64Number();
+          continue;
+        }
+        case 3: {
+          if (tag !== 24) {
+            break;
+          }
+
+          message.maxKeys = reader.int64Number();
+          continue;
+        }
+        case 4: {
+          if (tag !== 32) {
+            break;
+          }
+
+          message.maxWrites = reader.int64Number();
+          continue;
+        }
+        case 5: {
+          if (tag !== 40) {
+            break;
+          }
+
+          message.maxWriteBytes = reader.int64Number();
+          continue;
+        }
+      }
+      reader.skip(tag);
+    }
+    reader.leave(outer);
+    return message;
+  },
+
+  create(base?: DeepPartial<Quota>): Quota {
+    return Quota.fromPartial(base ?? {});
+  },
+  fromPartial(object: DeepPartial<Quota>): Quota {
+    const message = createBaseQuota();
+    message.prefix = object.prefix ?? EMPTY;
+    message.maxBytes = object.maxBytes ?? 0;
+    message.maxKeys = object.maxKeys ?? 0;
+    message.maxWrites = object.maxWrites ?? 0;
+    message.maxWriteBytes = object.maxWriteBytes ?? 0;
+    return message;
+  },
+};
+
+function createBaseQuotaUsage(): QuotaUsage {
+  return { quota: undefined, bytes: 0, keys: 0, counting: false };
+}
+
+export const QuotaUsage: MessageFns<QuotaUsage> = {
+  encode(message: QuotaUsage, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.quota !== undefined) {
+      Quota.encode(message.quota, writer.uint32(10).fork()).join();
+    }
+    if (message.bytes !== 0) {
+      writer.uint32(16).int64Number(message.bytes);
+    }
+    if (message.keys !== 0) {
+      writer.uint32(24).int64Number(message.keys);
+    }
+    if (message.counting !== false) {
+      writer.uint32(32).bool(message.counting);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): QuotaUsage {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const outer = reader.enter(length);
+    const message = createBaseQuotaUsage();
+    while (reader.pos < reader.end) {
+      const tag = reader.tag();
+      switch (tag >>> 3) {
+        case 1: {
+          if (tag !== 10) {
+            break;
+          }
+
+          message.quota = Quota.decode(reader, reader.length());
+          continue;
+        }
+        case 2: {
+          if (tag !== 16) {
+            break;
+          }
+
+          message.bytes = reader.int64Number();
+          continue;
+        }
+        case 3: {
+          if (tag !== 24) {
+            break;
+          }
+
+          message.keys = reader.int64Number();
+          continue;
+        }
+        case 4: {
+          if (tag !== 32) {
+            break;
+          }
+
+          message.counting = reader.bool();
+          continue;
+        }
+      }
+      reader.skip(tag);
+    }
+    reader.leave(outer);
+    return message;
+  },
+
+  create(base?: DeepPartial<QuotaUsage>): QuotaUsage {
+    return QuotaUsage.fromPartial(base ?? {});
+  },
+  fromPartial(object: DeepPartial<QuotaUsage>): QuotaUsage {
+    const message = createBaseQuotaUsage();
+    message.quota = (object.quota !== undefined && object.quota !== null) ? Quota.fromPartial(object.quota) : undefined;
+    message.bytes = object.bytes ?? 0;
+    message.keys = object.keys ?? 0;
+    message.counting = object.counting ?? false;
+    return message;
+  },
+};
+
+function createBaseSetQuotaRequest(): SetQuotaRequest {
+  return { quota: undefined };
+}
+
+export const SetQuotaRequest: MessageFns<SetQuotaRequest> = {
+  encode(message: SetQuotaRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.quota !== undefined) {
+      Quota.encode(message.quota, writer.uint32(10).fork()).join();
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): SetQuotaRequest {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const outer = reader.enter(length);
+    const message = createBaseSetQuotaRequest();
+    while (reader.pos < reader.end) {
+      const tag = reader.tag();
+      switch (tag >>> 3) {
+        case 1: {
+          if (tag !== 10) {
+            break;
+          }
+
+          message.quota = Quota.decode(reader, reader.length());
+          continue;
+        }
+      }
+      reader.skip(tag);
+    }
+    reader.leave(outer);
+    return message;
+  },
+
+  create(base?: DeepPartial<SetQuotaRequest>): SetQuotaRequest {
+    return SetQuotaRequest.fromPartial(base ?? {});
+  },
+  fromPartial(object: DeepPartial<SetQuotaRequest>): SetQuotaRequest {
+    const message = createBaseSetQuotaRequest();
+    message.quota = (object.quota !== undefined && object.quota !== null) ? Quota.fromPartial(object.quota) : undefined;
+    return message;
+  },
+};
+
+function createBaseSetQuotaResponse(): SetQuotaResponse {
+  return { header: undefined };
+}
+
+export const SetQuotaResponse: MessageFns<SetQuotaResponse> = {
+  encode(message: SetQuotaResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.header !== undefined) {
+      ResponseHeader.encode(message.header, writer.uint32(10).fork()).join();
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): SetQuotaResponse {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const outer = reader.enter(length);
+    const message = createBaseSetQuotaResponse();
+    while (reader.pos < reader.end) {
+      const tag = reader.tag();
+      switch (tag >>> 3) {
+        case 1: {
+          if (tag !== 10) {
+            break;
+          }
+
+          message.header = ResponseHeader.decode(reader, reader.length());
+          continue;
+        }
+      }
+      reader.skip(tag);
+    }
+    reader.leave(outer);
+    return message;
+  },
+
+  create(base?: DeepPartial<SetQuotaResponse>): SetQuotaResponse {
+    return SetQuotaResponse.fromPartial(base ?? {});
+  },
+  fromPartial(object: DeepPartial<SetQuotaResponse>): SetQuotaResponse {
+    const message = createBaseSetQuotaResponse();
+    message.header = (object.header !== undefined && object.header !== null)
+      ? ResponseHeader.fromPartial(object.header)
+      : undefined;
+    return message;
+  },
+};
+
+function createBaseDeleteQuotaRequest(): DeleteQuotaRequest {
+  return { prefix: EMPTY };
+}
+
+export const DeleteQuotaRequest: MessageFns<DeleteQuotaRequest> = {
+  encode(message: DeleteQuotaRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.prefix.length !== 0) {
+      writer.uint32(10).bytes(message.prefix);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): DeleteQuotaRequest {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const outer = reader.enter(length);
+    const message = createBaseDeleteQuotaRequest();
+    while (reader.pos < reader.end) {
+      const tag = reader.tag();
+      switch (tag >>> 3) {
+        case 1: {
+          if (tag !== 10) {
+            break;
+          }
+
+          message.prefix = reader.bytes();
+          continue;
+        }
+      }
+      reader.skip(tag);
+    }
+    reader.leave(outer);
+    return message;
+  },
+
+  create(base?: DeepPartial<DeleteQuotaRequest>): DeleteQuotaRequest {
+    return DeleteQuotaRequest.fromPartial(base ?? {});
+  },
+  fromPartial(object: DeepPartial<DeleteQuotaRequest>): DeleteQuotaRequest {
+    const message = createBaseDeleteQuotaRequest();
+    message.prefix = object.prefix ?? EMPTY;
+    return message;
+  },
+};
+
+function createBaseDeleteQuotaResponse(): DeleteQuotaResponse {
+  return { header: undefined };
+}
+
+export const DeleteQuotaResponse: MessageFns<DeleteQuotaResponse> = {
+  encode(message: DeleteQuotaResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.header !== undefined) {
+      ResponseHeader.encode(message.header, writer.uint32(10).fork()).join();
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): DeleteQuotaResponse {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const outer = reader.enter(length);
+    const message = createBaseDeleteQuotaResponse();
+    while (reader.pos < reader.end) {
+      const tag = reader.tag();
+      switch (tag >>> 3) {
+        case 1: {
+          if (tag !== 10) {
+            break;
+          }
+
+          message.header = ResponseHeader.decode(reader, reader.length());
+          continue;
+        }
+      }
+      reader.skip(tag);
+    }
+    reader.leave(outer);
+    return message;
+  },
+
+  create(base?: DeepPartial<DeleteQuotaResponse>): DeleteQuotaResponse {
+    return DeleteQuotaResponse.fromPartial(base ?? {});
+  },
+  fromPartial(object: DeepPartial<DeleteQuotaResponse>): DeleteQuotaResponse {
+    const message = createBaseDeleteQuotaResponse();
+    message.header = (object.header !== undefined && object.header !== null)
+      ? ResponseHeader.fromPartial(object.header)
+      : undefined;
+    return message;
+  },
+};
+
+function createBaseListQuotasRequest(): ListQuotasRequest {
+  return { local: false, checkMembers: false };
+}
+
+export const ListQuotasRequest: MessageFns<ListQuotasRequest> = {
+  encode(message: ListQuotasRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.local !== false) {
+      writer.uint32(8).bool(message.local);
+    }
+    if (message.checkMembers !== false) {
+      writer.uint32(16).bool(message.checkMembers);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): ListQuotasRequest {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const outer = reader.enter(length);
+    const message = createBaseListQuotasRequest();
+    while (reader.pos < reader.end) {
+      const tag = reader.tag();
+      switch (tag >>> 3) {
+        case 1: {
+          if (tag !== 8) {
+            break;
+          }
+
+          message.local = reader.bool();
+          continue;
+        }
+        case 2: {
+          if (tag !== 16) {
+            break;
+          }
+
+          message.checkMembers = reader.bool();
+          continue;
+        }
+      }
+      reader.skip(tag);
+    }
+    reader.leave(outer);
+    return message;
+  },
+
+  create(base?: DeepPartial<ListQuotasRequest>): ListQuotasRequest {
+    return ListQuotasRequest.fromPartial(base ?? {});
+  },
+  fromPartial(object: DeepPartial<ListQuotasRequest>): ListQuotasRequest {
+    const message = createBaseListQuotasRequest();
+    message.local = object.local ?? false;
+    message.checkMembers = object.checkMembers ?? false;
+    return message;
+  },
+};
+
+function createBaseListQuotasResponse(): ListQuotasResponse {
+  return { header: undefined, quotas: [], notEnforcedBy: [] };
+}
+
+export const ListQuotasResponse: MessageFns<ListQuotasResponse> = {
+  encode(message: ListQuotasResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.header !== undefined) {
+      ResponseHeader.encode(message.header, writer.uint32(10).fork()).join();
+    }
+    for (const v of message.quotas) {
+      QuotaUsage.encode(v!, writer.uint32(18).fork()).join();
+    }
+    for (const v of message.notEnforcedBy) {
+      writer.uint32(26).string(v!);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): ListQuotasResponse {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const outer = reader.enter(length);
+    const message = createBaseListQuotasResponse();
+    while (reader.pos < reader.end) {
+      const tag = reader.tag();
+      switch (tag >>> 3) {
+        case 1: {
+          if (tag !== 10) {
+            break;
+          }
+
+          message.header = ResponseHeader.decode(reader, reader.length());
+          continue;
+        }
+        case 2: {
+          if (tag !== 18) {
+            break;
+          }
+
+          message.quotas.push(QuotaUsage.decode(reader, reader.length()));
+          continue;
+        }
+        case 3: {
+          if (tag !== 26) {
+            break;
+          }
+
+          message.notEnforcedBy.push(reader.string());
+          continue;
+        }
+      }
+      reader.skip(tag);
+    }
+    reader.leave(outer);
+    return message;
+  },
+
+  create(base?: DeepPartial<ListQuotasResponse>): ListQuotasResponse {
+    return ListQuotasResponse.fromPartial(base ?? {});
+  },
+  fromPartial(object: DeepPartial<ListQuotasResponse>): ListQuotasResponse {
+    const message = createBaseListQuotasResponse();
+    message.header = (object.header !== undefined && object.header !== null)
+      ? ResponseHeader.fromPartial(object.header)
+      : undefined;
+    message.quotas = object.quotas?.map((e) => QuotaUsage.fromPartial(e)) || [];
+    message.notEnforcedBy = object.notEnforcedBy?.map((e) => e) || [];
+    return message;
+  },
+};
+
 /** Replaces the data of a member by that of the others. The cluster records a rebuild and completes it by itself. */
 export type RebuildsDefinition = typeof RebuildsDefinition;
 export const RebuildsDefinition = {
@@ -770,6 +1301,45 @@ export const UsageDefinition = {
       responseType: MeasureUsageResponse as typeof MeasureUsageResponse,
       responseStream: false,
       path: "/kontikipb.Usage/Measure",
+      options: {},
+    },
+  },
+} as const;
+
+/** Limits for the keys below a prefix. Prefixes do not nest. */
+export type QuotasDefinition = typeof QuotasDefinition;
+export const QuotasDefinition = {
+  name: "Quotas",
+  fullName: "kontikipb.Quotas",
+  methods: {
+    /** Creates the quota of a prefix, or replaces all of its limits. Requires the role root. */
+    set: {
+      name: "Set",
+      requestType: SetQuotaRequest as typeof SetQuotaRequest,
+      requestStream: false,
+      responseType: SetQuotaResponse as typeof SetQuotaResponse,
+      responseStream: false,
+      path: "/kontikipb.Quotas/Set",
+      options: {},
+    },
+    /** Removes the quota of a prefix, and leaves its keys. Requires the role root. */
+    delete: {
+      name: "Delete",
+      requestType: DeleteQuotaRequest as typeof DeleteQuotaRequest,
+      requestStream: false,
+      responseType: DeleteQuotaResponse as typeof DeleteQuotaResponse,
+      responseStream: false,
+      path: "/kontikipb.Quotas/Delete",
+      options: {},
+    },
+    /** The quotas of the prefixes that the caller may read, with their usage. */
+    list: {
+      name: "List",
+      requestType: ListQuotasRequest as typeof ListQuotasRequest,
+      requestStream: false,
+      responseType: ListQuotasResponse as typeof ListQuotasResponse,
+      responseStream: false,
+      path: "/kontikipb.Quotas/List",
       options: {},
     },
   },

@@ -24,7 +24,7 @@ import { checkMissedAuthChanges, checkStalledJoin } from './stale-members.js';
 const SERVICES: readonly ServiceDefinition[] = [
   ...[rpc.KVDefinition, rpc.WatchDefinition, rpc.LeaseDefinition, rpc.ClusterDefinition, rpc.MaintenanceDefinition],
   ...[rpc.AuthDefinition, lock.LockDefinition, election.ElectionDefinition, health.HealthDefinition],
-  ...[kontiki.RebuildsDefinition, kontiki.UsageDefinition],
+  ...[kontiki.RebuildsDefinition, kontiki.UsageDefinition, kontiki.QuotasDefinition],
 ];
 
 /** Whole members with their users: faults of all kinds, then faults of a minority, then none. */

@@ -4,7 +4,10 @@ import { MemoryFileSystem, type PowerCutMode } from '@kontiki/std/testing';
 import type { LocalMember, MemberPorts, PeerOptions } from 'kontiki/internal';
 import { ClusterChecks } from '../checks/cluster-checks.js';
 import type { Cluster } from '../cluster/cluster.js';
+import { GrpcChannel } from '../cluster/grpc-channel.js';
+import { CLIENT_PORT } from '../cluster/grpc-frames.js';
 import type { MemberHost } from '../cluster/member-host.js';
+import { startClientProcess } from '../world/host.js';
 
 /** The delay of every packet between scripted machines. */
 export const LINK_MS = 1;
@@ -36,6 +39,7 @@ export class Machine {
   isCutOff = false;
   readonly #cluster: Owner;
   readonly #host: MemberHost;
+  #clients = 0;
 
   constructor(cluster: Owner, flags: readonly string[]) {
     this.#cluster = cluster;
@@ -115,6 +119,12 @@ export class Machine {
     this.disk = new MemoryFileSystem();
     this.#host.ownChecks =
       this.joins === undefined ? new ClusterChecks(this.#cluster.simulated.world, 1, 1) : undefined;
+  }
+
+  /** A client's connection to this member. It retries no call. */
+  connect(): GrpcChannel {
+    const process = startClientProcess(this.#host.host.world, `client${++this.#clients}-of-${this.name}`);
+    return new GrpcChannel(process, `${this.name}:${CLIENT_PORT}`);
   }
 
   /** Resolves when the write is applied on this member. */

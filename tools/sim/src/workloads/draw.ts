@@ -6,6 +6,7 @@ import { compactions, keyRequests, readers, typedPuts } from './keys.js';
 import { leases, lockServices, recipes, renewals } from './leases.js';
 import { maintenance } from './maintenance.js';
 import { operator } from './operator.js';
+import { quotas } from './quotas.js';
 import { unauthorizedCalls } from './unauthorized.js';
 import { administration, guest } from './users.js';
 import { typedWatch, watchRequests } from './watches.js';
@@ -34,6 +35,7 @@ export function drawWorkloads(random: Random, clocksDrift: boolean): ReadonlyMap
     [80, { backup }],
     [200, { bulk: bulkRequests }],
     [400, { stranger2: unauthorizedCalls }],
+    [250, { quotas }],
   ];
   return new Map(groups.flatMap(([perMille, users]) => (chance(random, perMille) ? Object.entries(users) : [])));
 }

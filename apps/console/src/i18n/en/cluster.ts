@@ -106,6 +106,14 @@ export const cluster = {
   'member.unstarted': 'not started yet',
   'member.version': 'Version',
   members: 'Members',
+  quotas: 'Prefix quotas',
+  'quotas.counting': 'Counting…',
+  'quotas.explained':
+    'A write that would exceed a size limit fails, and a write above a rate waits. Root changes the limits with kontikictl quota set.',
+  'quotas.maxWriteBytes': 'Max. written/s',
+  'quotas.maxWrites': 'Max. writes/s',
+  'quotas.prefix': 'Prefix',
+  'quotas.usage': '{used} of {limit}',
   'rebuild.ADDING': 'It is removed, and its address is being added anew.',
   'rebuild.JOINING':
     'The cluster waits for it to start and to receive the data. If it does not join by itself, use the start command in its menu.',

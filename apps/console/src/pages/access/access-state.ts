@@ -1,4 +1,5 @@
 import type { Gateway } from '../../api/gateway.js';
+import { isQuotaRole } from '../../api/quotas.js';
 import { type Permission, readPermissions } from '../../api/rights.js';
 import type { Role, User } from './permissions.js';
 
@@ -25,7 +26,9 @@ export async function readAccess(gateway: Gateway): Promise<AccessState> {
       }),
     ),
     roles: await Promise.all(
-      roles.map(async (name): Promise<Role> => ({ name, permissions: await readPermissions(gateway, name) })),
+      roles
+        .filter((name) => !isQuotaRole(name))
+        .map(async (name): Promise<Role> => ({ name, permissions: await readPermissions(gateway, name) })),
     ),
   };
 }

@@ -14,6 +14,7 @@ import { Load } from './load.js';
 import { LostQuorum } from './lost-quorum.js';
 import { Maintenance } from './maintenance.js';
 import { Members } from './members.js';
+import { Quotas } from './quotas.js';
 import { Rebuilds } from './rebuilds.js';
 import { SlowRequests } from './slow-requests.js';
 
@@ -38,6 +39,7 @@ export function ClusterPage(): JSX.Element {
           <Rebuilds />
           <Facts state={state} />
           <Members state={state} isReadOnly={isReadOnly} onChanged={onChanged} />
+          <Quotas />
           {isRoot && <Maintenance state={state} isReadOnly={isReadOnly} onChanged={onChanged} />}
           <Load />
           {isRoot && <SlowRequests />}

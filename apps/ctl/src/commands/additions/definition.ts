@@ -3,6 +3,7 @@ import type { Flag } from '../../command-line/flag.js';
 import { backupCommand } from '../backup/definition.js';
 import { certCommand, clusterCommand } from '../certificates/definition.js';
 import { GROUPS } from '../groups.js';
+import { quotaCommand } from '../quota/definition.js';
 import { kvCommand } from '../transfer/definition.js';
 
 /* What etcd's tools do not have. */
@@ -16,6 +17,8 @@ size of old versions and deleted keys, which a compaction frees. The rates cover
 member has recently started or compacted.
 
 Counts are exact. A size with ~ is estimated from a sample; a longer prefix gives a more precise one.
+
+A second table shows the quotas that apply to these keys, if there are any.
 `;
 const DOCTOR_DESCRIPTION = `
 Asks the endpoints and all members that they list, and prints what is wrong, most urgent first, with the evidence and
@@ -30,6 +33,7 @@ export const additionalCommands: readonly Command[] = [
   kvCommand,
   clusterCommand,
   certCommand,
+  quotaCommand,
   {
     use: 'doctor',
     summary: 'Finds what is wrong with a cluster, and says how to fix it',

@@ -1,4 +1,5 @@
 import { kontiki } from '@kontiki/proto';
+import { toLatin1 } from '@kontiki/std';
 import type { Run } from '../../command-line/command.js';
 import { badArguments, ExitCode } from '../../exit.js';
 import { quote } from '../../go/quote.js';
@@ -39,8 +40,16 @@ export const du: Run = async (invocation) => {
         ),
       );
     const entries = response.entries.toSorted((a, b) => weightOf(b) - weightOf(a));
-    print.show('usage', { response: { ...response, entries } });
+    const listed = await session
+      .call(kontiki.QuotasDefinition.methods.list, { local: true }, limited)
+      .catch((error: Error) => (failedWith(error, 'unimplemented') ? { quotas: [] } : exitWith()(error)));
+    const quotas = listed.quotas.filter(({ quota }) => overlap(toLatin1(quota!.prefix), toLatin1(request.prefix)));
+    print.show('usage', { response: { ...response, entries }, ...(quotas.length > 0 && { quotas }) });
     const rest = entries.find(({ kind }) => kind === kontiki.UsageEntry_Kind.REST);
     if (rest !== undefined) host.stderr.write(`The rest is listed by --from ${quote(toText(rest.key))}\n`);
   });
 };
+
+function overlap(prefix: string, other: string): boolean {
+  return prefix.startsWith(other) || other.startsWith(prefix);
+}

@@ -6,13 +6,14 @@ import {
   type ServerFacts,
   type StoredMember,
 } from '@kontiki/diagnosis';
-import { type DeepPartial, type MethodDefinition, rpc } from '@kontiki/proto';
+import { type DeepPartial, kontiki, type MethodDefinition, rpc } from '@kontiki/proto';
 import { Log } from '../../log.js';
 import { failedWith } from '../../session/error-kinds.js';
 import { Session } from '../../session/session.js';
 import type { Settings } from '../../session/settings.js';
 import { type Deadline, get } from './http.js';
 import { commandLineFacts, metricsFacts, versionFacts } from './http-facts.js';
+import { readQuotas } from './quota-facts.js';
 import { parseMembership } from './read-peer.js';
 import { checkScheme, readCertificate } from './read-tls.js';
 import { parseSelfReport, selfReportFacts } from './self-report.js';
@@ -153,7 +154,7 @@ export class EndpointReader implements AsyncDisposable {
       }, note),
     ]);
     const callError = errors[0]?.message;
-    const [isStalled, hash] = await Promise.all([
+    const [isStalled, hash, prefixQuotas] = await Promise.all([
       status?.hasLeader && members
         ? this.#call(MEMBER_LIST, { linearizable: true }, deadline, signal).then(
             () => false,
@@ -166,9 +167,10 @@ export class EndpointReader implements AsyncDisposable {
             note,
           )
         : undefined,
+      status && readQuotas((request) => this.#call(kontiki.QuotasDefinition.methods.list, request, deadline, signal)),
     ]);
     const loginError = errors.find((error) => failedWith(error, 'wrong-credentials'))?.message;
-    return { status, members, isStalled, hash, callError, loginError };
+    return { status, members, isStalled, hash, prefixQuotas, callError, loginError };
   }
 
   /** Logs in only when the server demands it, because a login needs a quorum. */

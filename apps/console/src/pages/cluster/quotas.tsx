@@ -1,0 +1,72 @@
+import { showKey } from '@kontiki/transfer';
+import type { JSX } from 'preact';
+import { type Quota, readQuotas } from '../../api/quotas.js';
+import { t } from '../../i18n/index.js';
+import { numberText } from '../../i18n/number-text.js';
+import { useSession } from '../../session/session.js';
+import { type Column, DataTable } from '../../ui/data-table.js';
+import { usePolling } from '../../ui/polling.js';
+import { sizeText } from '../../ui/size-text.js';
+
+const REFRESH_MS = 3000;
+/** The share of a limit at which the alert fires too. */
+const NEARLY_FULL = 0.8;
+
+type Format = (amount: number) => string;
+
+/** The usage and limits of the prefixes that have a quota. */
+export function Quotas(): JSX.Element | null {
+  const { gateway } = useSession();
+  // If the member does not respond, the page above says so.
+  const { result: quotas } = usePolling((signal) => readQuotas(gateway, signal), REFRESH_MS);
+  if (quotas === undefined || quotas.length === 0) return null;
+  const columns: readonly Column<Quota>[] = [
+    { id: 'prefix', title: t('quotas.prefix'), sortKey: ({ prefix }) => prefix, cell: ({ prefix }) => showKey(prefix) },
+    usageColumn(t('fact.size'), 'bytes', 'maxBytes', sizeText),
+    usageColumn(t('keys'), 'keys', 'maxKeys', numberText),
+    rateColumn('maxWrites', numberText),
+    rateColumn('maxWriteBytes', sizeText),
+  ];
+  return (
+    <section class="card">
+      <h2>{t('quotas')}</h2>
+      <p class="muted">{t('quotas.explained')}</p>
+      <DataTable
+        label={t('quotas')}
+        rows={quotas}
+        columns={columns}
+        nameOf={({ prefix }) => prefix}
+        order={{ id: 'bytes', desc: true }}
+      />
+    </section>
+  );
+}
+
+function usageColumn(
+  title: string,
+  id: 'bytes' | 'keys',
+  limit: 'maxBytes' | 'maxKeys',
+  format: Format,
+): Column<Quota> {
+  const cell = ({ [id]: used, [limit]: max, isCounting }: Quota): JSX.Element | string => {
+    if (isCounting) return t('quotas.counting');
+    if (max === 0) return format(used);
+    return (
+      <div class="quota">
+        {t('quotas.usage', { used: format(used), limit: format(max) })}
+        <meter aria-label={title} value={used} max={max} high={max * NEARLY_FULL} optimum={0} />
+      </div>
+    );
+  };
+  return { id, title, cell, sortKey: (quota) => (quota[limit] === 0 ? undefined : quota[id] / quota[limit]) };
+}
+
+function rateColumn(id: 'maxWrites' | 'maxWriteBytes', format: Format): Column<Quota> {
+  return {
+    id,
+    title: t(`quotas.${id}`),
+    class: 'number if-wide',
+    sortKey: (quota) => quota[id] || undefined,
+    cell: (quota) => (quota[id] === 0 ? '–' : format(quota[id])),
+  };
+}

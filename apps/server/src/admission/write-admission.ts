@@ -1,0 +1,115 @@
+/*
+ * The checks that a write passes before it is proposed, in their order:
+ *
+ * 1. Permissions (`authorization.ts`), which every call passes before its handler runs.
+ * 2. Space on the disk and in the database (`check-space.ts`).
+ * 3. Memory (`check-memory.ts`).
+ * 4. The quotas of its prefixes (`quotas/`). A write that has waited for them passes the others again.
+ *
+ * Locks, elections, the JSON gateway, the console and embedded members all write through the KV service, and so through here.
+ */
+import { type PutRequestView, rpc } from '@kontiki/proto';
+import { checkDelete, checkPut, checkTxn } from '@kontiki/rules';
+import { toLatin1 } from '@kontiki/std';
+import { putsOf } from '../apply/puts-of.js';
+import { costOfKey, costOfLease, costOfPut, costOfTxn } from '../apply/quota.js';
+import type { Waiter } from '../apply/waiter.js';
+import type { Parts } from '../member-parts.js';
+import { checkCopiedValues, checkDeletes, checkLeaseGrant, checkMemory, copiesSeveralValues } from './check-memory.js';
+import { checkSpace } from './check-space.js';
+import type { QuotaGate } from './quotas/quota-gate.js';
+import type { WriteCall } from './write-call.js';
+
+type Member = Parts<'consensus' | 'store' | 'quota' | 'autopilot' | 'memory' | 'leases'>;
+type Operation = 'put' | 'txn';
+
+export interface WriteAdmissionOptions {
+  /** Limit for the compares, and for the operations of each branch. */
+  readonly maxTxnOps: number;
+  /** Absent: prefixes have no quotas. */
+  readonly quotas?: QuotaGate;
+}
+
+/** Checks writes and proposes them. A refusal is thrown, or passed to the waiter if the write had to wait. */
+export class WriteAdmission {
+  readonly #member: Member;
+  readonly #maxTxnOps: number;
+  readonly #quotas: QuotaGate | undefined;
+
+  constructor(member: Member, { maxTxnOps, quotas }: WriteAdmissionOptions) {
+    this.#member = member;
+    this.#maxTxnOps = maxTxnOps;
+    this.#quotas = quotas;
+  }
+
+  /** For the fast paths: a valid request whose only write is `put`. */
+  encodedPut(operation: Operation, put: PutRequestView, call: WriteCall, waiter: Waiter): void {
+    const member = this.#member;
+    const { keyStart, keyEnd } = put;
+    const bytes = keyEnd - keyStart + put.valueEnd - put.valueStart;
+    checkSpace(member, costOfKey(bytes));
+    if (member.memory?.isLow) checkMemory(member, [{ key: call.message.subarray(keyStart, keyEnd), lease: put.lease }]);
+    const admitted = this.#quotas?.any
+      ? this.#quotas.tryPut(toLatin1(call.message, keyStart, keyEnd), bytes, call, waiter)
+      : waiter;
+    if (admitted === undefined) void this.#submitLater(operation, call, waiter);
+    else member.consensus.submit(operation, call.message, admitted, call.by);
+  }
+
+  put(request: rpc.PutRequest, call: WriteCall, waiter: Waiter): void {
+    this.#checkRoom(request);
+    checkPut(request);
+    this.#submit('put', request, call, waiter);
+  }
+
+  txn(request: rpc.TxnRequest, call: WriteCall, waiter: Waiter): void {
+    this.#checkRoom(request);
+    checkTxn(request, this.#maxTxnOps);
+    checkDeletes(this.#member, request);
+    if (!copiesSeveralValues(request)) return this.#submit('txn', request, call, waiter);
+    checkCopiedValues(this.#member, request)
+      .then(() => (call.cancelled ? undefined : this.#submit('txn', request, call, waiter)))
+      .catch((error: unknown) => waiter.failed(error));
+  }
+
+  deleteRange(request: rpc.DeleteRangeRequest, call: WriteCall, waiter: Waiter): void {
+    checkDelete(request);
+    checkDeletes(this.#member, request);
+    this.#member.consensus.submit('deleteRange', call.message, waiter, call.by);
+  }
+
+  #checkRoom(request: rpc.PutRequest | rpc.TxnRequest): void {
+    checkSpace(this.#member, 'key' in request ? costOfPut(request) : costOfTxn(request));
+    if (this.#member.memory?.isLow) checkMemory(this.#member, 'key' in request ? [request] : putsOf(request));
+  }
+
+  #submit(operation: Operation, request: rpc.PutRequest | rpc.TxnRequest, call: WriteCall, waiter: Waiter): void {
+    const admitted = this.#quotas?.any ? this.#quotas.tryWrite(request, call, waiter) : waiter;
+    if (admitted === undefined) void this.#submitLater(operation, call, waiter);
+    else this.#member.consensus.submit(operation, call.message, admitted, call.by);
+  }
+
+  async #submitLater(operation: Operation, call: WriteCall, waiter: Waiter): Promise<void> {
+    const { store, consensus, memory } = this.#member;
+    let admitted = waiter;
+    try {
+      // The transport's limits for requests are shared by all prefixes.
+      call.detachRequest();
+      const request = (operation === 'put' ? rpc.PutRequest : rpc.TxnRequest).decode(call.message);
+      admitted = await this.#quotas!.admit(request, call, waiter);
+      await call.admitAgain();
+      while (store.paused !== undefined) await store.paused;
+      this.#checkRoom(request);
+      if (!('key' in request)) checkDeletes({ store, memory }, request);
+      consensus.submit(operation, call.message, admitted, call.by);
+    } catch (error) {
+      admitted.failed(error);
+    }
+  }
+}
+
+/** A lease belongs to no prefix, so no quota applies. @throws ServerError NoSpace, RpcError ResourceExhausted */
+export function admitLeaseGrant(member: Parts<'quota' | 'autopilot' | 'memory'>, request: rpc.LeaseGrantRequest): void {
+  checkSpace(member, costOfLease());
+  checkLeaseGrant(member, request);
+}

@@ -1,0 +1,12 @@
+import type { Identity } from '@kontiki/auth';
+
+/** What admission needs of a call. `UnaryCall` in `rpc/service.ts` describes the members. */
+export interface WriteCall {
+  readonly message: Uint8Array;
+  readonly startedMs: number;
+  readonly by: Identity | undefined;
+  readonly cancelled: boolean;
+  onCancel(callback: () => void): void;
+  admitAgain(): Promise<void>;
+  detachRequest(): void;
+}
