@@ -1,0 +1,75 @@
+import { readFileSync, rmSync } from 'node:fs';
+import { freePorts } from '@kontiki-tools/harness';
+import { expect, it } from 'vitest';
+import { RemedyRig } from '../remedy-rig.js';
+
+const EXCEEDED = 'prefix quota exceeded';
+
+async function startMember(rig: RemedyRig, ...flags: string[]): Promise<(line: string) => Promise<string>> {
+  rig.plan('m1');
+  await rig.start(['m1'], ...flags);
+  return (line) => rig.ctl('m1', ...line.split(' '));
+}
+
+it("a quota survives a backup and restore, and each of doctor's remedies lets a full prefix grow again", async () => {
+  await using rig = await RemedyRig.create();
+  const ctl = await startMember(rig);
+  await expect(ctl('quota set a/ --max-bytes much')).rejects.toThrow('expected a size');
+  await expect(ctl('quota set a/ --max-keys 0')).rejects.toThrow('at least one limit');
+  await ctl('quota set a/ --max-bytes 1MB');
+  await rig.shell(`kontikictl backup run --once --to ${rig.directory}/backups`);
+  await ctl('quota set a/ --max-keys 1');
+  await ctl('put a/old x');
+  await rig.shell(`kontikictl backup run --once --to ${rig.directory}/backups`);
+  const { dataDirectory, peerUrl } = rig.member('m1');
+  await rig.member('m1').stop();
+  rmSync(dataDirectory, { recursive: true });
+  const member = `--name m1 --initial-cluster m1=${peerUrl} --initial-advertise-peer-urls ${peerUrl}`;
+  await rig.shell(
+    `kontikictl backup restore --from ${rig.directory}/backups --at latest --data-dir ${dataDirectory} ${member}`,
+  );
+  await rig.start(['m1']);
+
+  for (const [i, conditions] of [/no longer needed/, /all keys are needed/].entries()) {
+    await expect(ctl(`put a/${i} x`)).rejects.toThrow(EXCEEDED);
+    await rig.follow(await rig.finding('prefix-quota-nearly-full'), { conditions, values: { UNUSED_PREFIX: 'a/old' } });
+    await ctl(`put a/${i} x`);
+  }
+  expect(await ctl('du')).toMatch(/8 B of 1.0 MB \(0%\) +2 of 2 \(100%\)/);
+  const body = JSON.stringify({ key: btoa('a/json') });
+  const response = await fetch(`${rig.member('m1').clientUrl}/v3/kv/put`, { method: 'POST', body });
+  expect(await response.text()).toContain(EXCEEDED);
+  await ctl('quota delete a/');
+  await ctl('put a/2 x');
+  expect(await ctl('role list')).toBe('');
+});
+
+it("a tenant can neither change quotas nor see another's, and changes are audited", async () => {
+  await using rig = await RemedyRig.create();
+  const [metricsUrl, auditLog] = [`http://127.0.0.1:${await freePorts(1)}`, `${rig.directory}/audit.log`];
+  const ctl = await startMember(
+    rig,
+    `--listen-metrics-urls=${metricsUrl}`,
+    `--audit-log=${auditLog}`,
+    '--bcrypt-cost=4',
+  );
+  for (const line of [
+    ...['role add a', 'role grant-permission a --prefix readwrite mine/', 'user add a:pw', 'user grant-role a a'],
+    ...['user add root:pw', 'auth enable'],
+    ...['mine/', 'theirs/'].map((prefix) => `--user=root:pw quota set ${prefix} --max-keys 7 --max-writes 1`),
+  ])
+    await ctl(line);
+  // Some of them wait, and are authorized again afterwards.
+  await Promise.all([1, 2, 3, 4].map((i) => ctl(`--user=a:pw put mine/${i} x`)));
+  expect(JSON.parse(await ctl('--user=a:pw quota list -w json')).quotas).toMatchObject([
+    { prefix: btoa('mine/'), keys: 4 },
+  ]);
+  await expect(ctl('--user=a:pw quota set mine/ --max-keys 8')).rejects.toThrow('permission denied');
+  const scrape = async (url: string): Promise<string> => (await fetch(`${url}/metrics`)).text();
+  expect(await scrape(metricsUrl)).toMatch(/kontiki_prefix_quota_limit\{.*theirs\/.*\} 7/);
+  const forClients = await scrape(rig.member('m1').clientUrl);
+  expect(forClients).toContain('kontiki_prefix_quota_highest_usage_ratio 0.57');
+  expect(forClients).not.toContain('theirs/');
+  await rig.member('m1').stop();
+  expect(readFileSync(auditLog, 'utf8')).toMatch(/Quotas\/Set.*theirs\/.*"maxKeys":7/);
+});
