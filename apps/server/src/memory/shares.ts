@@ -63,7 +63,7 @@ export function sharesOf(budgetBytes: number = Number.POSITIVE_INFINITY): Memory
     unwrittenCopies: share(32, 2, 64),
     requests: share(5, 32, 512),
     longRequests: share(32, 4, 64),
-    delayedWrites: share(32, 4, 128),
+    delayedWrites: share(128, 4, 128),
     // Clients can keep it full, and writes must go on beside it.
     responses: share(2, 32, 1024, 192 * MIB),
     jsonResponse: share(1024, 1 / 8, 1, 0),
