@@ -65,7 +65,7 @@ function rateColumn(id: 'maxWrites' | 'maxWriteBytes', format: Format): Column<Q
   return {
     id,
     title: t(`quotas.${id}`),
-    class: 'number if-wide',
+    class: 'if-wide',
     sortKey: (quota) => quota[id] || undefined,
     cell: (quota) => (quota[id] === 0 ? '–' : format(quota[id])),
   };
