@@ -16,6 +16,6 @@ export function applyLeaseRevoke(
 ): rpc.LeaseRevokeResponse & { readonly deletedKeys: readonly string[] } {
   const keys = state.leases.revoke(request.ID);
   synchronous(state.leaseStore.remove(request.ID), 'LeaseStore.remove');
-  const revision = state.store.deleteKeys(keys).revision;
+  const revision = state.store.deleteKeys(keys, { lease: request.ID }).revision;
   return { header: revisionHeader(revision), deletedKeys: keys };
 }
