@@ -46,3 +46,10 @@ it('warns of each value that it does not use, without showing it', async () => {
   expect(loaded.warnings.map((text) => text.split(' ')[0]).sort()).toEqual(['db/any', 'db/hots', 'db/port']);
   expect(loaded.warnings.join()).not.toContain('secret');
 });
+
+it('warns that a name with a final slash misses the imported keys', async () => {
+  await using loaded = await load({ port: '2' }, { port: 1 });
+  const other = await configuration(loaded.client, 'db/', { port: { default: 1 } });
+  expect([other.get('port'), loaded.config.get('port')]).toEqual([1, 2]);
+  expect(loaded.warnings).toEqual([expect.stringContaining('remove the slash')]);
+});

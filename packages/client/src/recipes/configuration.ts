@@ -213,6 +213,12 @@ export async function configuration<S extends Settings>(
   checkNamed(client, name);
   check('settings', settings, SETTINGS);
   checkOptions(options, OPTIONS);
+  if (name.endsWith('/')) {
+    warnOnce(
+      WARNING,
+      `only keys below ${name}/ are read: for those directly below ${name}, remove the slash from the name`,
+    );
+  }
   const space = client.namespace(`${name}/`);
   const page = await space.list({ prefix: '', as: 'bytes', signal: options.signal }).all();
   return new Configuration(space, `${name}/`, settings, page, options);
