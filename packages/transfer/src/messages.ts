@@ -79,6 +79,8 @@ export const MESSAGES = {
   'transfer.profile.format': 'a file in {format} has no profiles; leave the profile out',
   'transfer.profile.unknown': 'the file has no profile {name}; it has: {choices}',
   'transfer.properties.escape': 'line {line}: \\u needs four hexadecimal digits; write a backslash as \\\\',
+  'transfer.prefixQuota':
+    'the keys would exceed the quota of {prefix} ({flag} {limit}); delete keys there, or have root raise {flag} to at least {needed} with kontikictl quota set',
   'transfer.quota':
     'the import needs {bytes} bytes, and {free} are left of the quota; compact, or raise --quota-backend-bytes',
   'transfer.shape': 'line {line}: expected {expected}',

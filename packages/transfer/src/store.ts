@@ -51,12 +51,19 @@ export interface ReadKeysOptions {
   readonly keysOnly?: boolean;
 }
 
+/** The usage and the limits of a prefix. A limit of 0 means that there is none. */
+export interface PrefixQuota extends Readonly<Record<'keys' | 'bytes' | 'maxKeys' | 'maxBytes', number>> {
+  readonly prefix: Key;
+}
+
 /** What is `undefined` is not known: etcd's default is assumed, or no limit. */
 export interface StoreLimits {
   readonly maxRequestBytes: number | undefined;
   readonly maxTxnOps: number | undefined;
   /** What is left of the quota. */
   readonly freeBytes: number | undefined;
+  /** Those that the user may see. */
+  readonly prefixQuotas?: readonly PrefixQuota[];
   /** Whether there may be keys that the user cannot write. */
   readonly isRestricted: boolean;
   /** False for a key that the user is known to have no permission for. */

@@ -2,6 +2,7 @@ import { fromBytes, type ReadKeysOptions, type Store, type StoredKey, type Trans
 import type { Gateway } from './gateway.js';
 import { leaseIdOf } from './leases.js';
 import { fieldsOf } from './protobuf.js';
+import { readQuotas } from './quotas.js';
 import { decodeRange, type KeyValue } from './range-response.js';
 import type { Rights } from './rights.js';
 
@@ -42,6 +43,7 @@ export function transferStore(gateway: Gateway, rights: Rights, serializable = f
         maxRequestBytes: limit('max-request-bytes'),
         maxTxnOps: limit('max-txn-ops'),
         freeBytes: Number(dbSizeQuota) > 0 ? Number(dbSizeQuota) - Number(dbSizeInUse ?? 0) : undefined,
+        prefixQuotas: await readQuotas(gateway, timeout()).catch(() => []),
         isRestricted: !rights.isRoot,
         ...(!rights.isRoot && { mayRead: (key) => rights.canRead(key), mayWrite: (key) => rights.canWrite(key) }),
       };

@@ -1,4 +1,4 @@
-import { readFileSync, rmSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { freePorts } from '@kontiki-tools/harness';
 import { expect, it } from 'vitest';
 import { RemedyRig } from '../remedy-rig.js';
@@ -72,4 +72,18 @@ it("a tenant can neither change quotas nor see another's, and changes are audite
   expect(forClients).not.toContain('theirs/');
   await rig.member('m1').stop();
   expect(readFileSync(auditLog, 'utf8')).toMatch(/Quotas\/Set.*theirs\/.*"maxKeys":7/);
+});
+
+it('an import that would exceed a quota writes nothing, and one above the rate waits', async () => {
+  await using rig = await RemedyRig.create();
+  const ctl = await startMember(rig);
+  const file = `${rig.directory}/keys.json`;
+  writeFileSync(file, JSON.stringify(Object.fromEntries(Array.from({ length: 130 }, (_, i) => [`k${i}`, 'x']))));
+  await ctl('quota set a/ --max-keys 129 --max-writes 16');
+  await expect(ctl(`kv import ${file} --prefix a/`)).rejects.toThrow(
+    /--max-keys to at least 130.*Nothing was written/s,
+  );
+  expect(await ctl('get a/ --prefix')).toBe('');
+  await ctl('quota set a/ --max-keys 130');
+  expect(await ctl(`kv import ${file} --prefix a/ --command-timeout 5s`)).toContain('Wrote 130 keys');
 });

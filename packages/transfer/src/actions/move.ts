@@ -40,7 +40,7 @@ export async function planMove(store: Store, move: Move, options: ActionOptions 
   if (all.length === 0) throw new TransferError('transfer.action.none');
   if (all.some(({ key }) => key === '')) throw new TransferError('transfer.action.noName');
   // Before the new names are read, which the user may lack the permission for.
-  planOf(all, { ...limits, freeBytes: undefined });
+  planOf(all, { ...limits, freeBytes: undefined, prefixQuotas: [] });
 
   const steps: Step[] = [];
   const equal: Step[] = [];

@@ -2,6 +2,7 @@ import type { Key } from '../bytes.js';
 import { nameOf } from '../entries.js';
 import { TransferError } from '../messages.js';
 import type { Condition, Operation, Store, StoreLimits, Transaction } from '../store.js';
+import { checkPrefixQuotas } from './prefix-quotas.js';
 
 const DEFAULT_MAX_REQUEST_BYTES = 1.5 * 2 ** 20;
 /** etcd's default. Larger transactions would delay other clients, also where they are allowed. */
@@ -94,6 +95,7 @@ export function planOf(
   }
   const free = Math.max(limits.freeBytes ?? bytes, 0);
   if (bytes > free) throw new TransferError(overQuota, { bytes, free });
+  checkPrefixQuotas(steps, limits.prefixQuotas ?? []);
   return {
     steps,
     count: countOf(steps),

@@ -62,6 +62,8 @@ export const transfer: Readonly<Record<MessageId, string>> = {
   'transfer.profile.format': '{format} 格式的文件没有 profile；请不要指定 profile',
   'transfer.profile.unknown': '文件中没有 profile {name}；可选的有：{choices}',
   'transfer.properties.escape': '第 {line} 行：\\u 之后须有四位十六进制数字；反斜杠请写成 \\\\',
+  'transfer.prefixQuota':
+    '这些键会超出 {prefix} 的配额（{flag} {limit}）；请删除其中的键，或由 root 用 kontikictl quota set 将 {flag} 调高到至少 {needed}',
   'transfer.quota': '导入需要 {bytes} 字节，而配额只剩 {free}；请压缩，或调高 --quota-backend-bytes',
   'transfer.shape': '第 {line} 行：此处应为 {expected}',
   'transfer.surrogate': '第 {line} 行：文本含有半个代理对，UTF-8 无法存储；字节请用 base64 书写',

@@ -9,6 +9,7 @@ import { applyUndo, type Difference, type EndedLeases, planUndo, type UndoPlan }
 import type { Invocation } from '../../command-line/command.js';
 import { badArguments, Exit, ExitCode } from '../../exit.js';
 import { openProgress } from '../../progress.js';
+import { listQuotas, withRateDelay } from '../../session/bulk-writes.js';
 import { failedWith } from '../../session/error-kinds.js';
 import { forCell, toText } from '../../text.js';
 import { withSession } from '../with-session.js';
@@ -81,7 +82,8 @@ export async function restoreIntoCluster(invocation: Invocation): Promise<void> 
     }
     const bar = await openProgress(host, 'write');
     const touchedKeys = findTouchedKeys.bind(undefined, session, systemClock);
-    const conflicts = await applyUndo({ ...options, ttlOf, touchedKeys, onProgress: bar.update }, wanted, plan)
+    const limits = withRateDelay(limited, await listQuotas(session, limited));
+    const conflicts = await applyUndo({ ...options, limits, ttlOf, touchedKeys, onProgress: bar.update }, wanted, plan)
       .finally(() => bar.close())
       .catch((error: Error) => {
         throw new Exit(ExitCode.Error, `${error.message}: a part may be written; the same command continues`, {

@@ -2,6 +2,7 @@ import { type DeepPartial, type kv, rpc } from '@kontiki/proto';
 import { fromLatin1, toLatin1 } from '@kontiki/std';
 import type { Store, StoredKey, Transaction } from '@kontiki/transfer';
 import type { Flags } from '../../command-line/flag.js';
+import { listQuotas, withRateDelay } from '../../session/bulk-writes.js';
 import { failedWith } from '../../session/error-kinds.js';
 import type { Connected } from '../with-session.js';
 
@@ -9,13 +10,16 @@ const { range, txn } = rpc.KVDefinition.methods;
 
 /** The cluster of a session, for import and export. Its methods throw CallError. */
 export function storeOf({ session, settings, limited }: Connected, flags: Flags): Store {
+  let forWrites = limited;
   return {
     async limits() {
       // Older releases of etcd tell their status to root only, and no release tells its limits.
-      const [status, auth] = await Promise.all([
+      const [status, auth, quotas] = await Promise.all([
         session.call(rpc.MaintenanceDefinition.methods.status, {}, limited).catch(unlessRefused),
         session.call(rpc.AuthDefinition.methods.authStatus, {}, limited).catch(unlessRefused),
+        listQuotas(session, limited),
       ]);
+      forWrites = withRateDelay(limited, quotas);
       const limit = (name: string): number | undefined => status?.limits.find((each) => each.name === name)?.value;
       const maxBytes = limit('max-request-bytes') ?? (flags.number('max-request-bytes') || undefined);
       const { credentials = { token: '' } } = settings;
@@ -23,6 +27,12 @@ export function storeOf({ session, settings, limited }: Connected, flags: Flags)
         maxRequestBytes: maxBytes && Math.min(maxBytes, settings.maxRequestBytes),
         maxTxnOps: limit('max-txn-ops'),
         freeBytes: status !== undefined && status.dbSizeQuota > 0 ? status.dbSizeQuota - status.dbSizeInUse : undefined,
+        prefixQuotas: quotas.map(({ quota, keys, bytes }) => ({
+          ...quota!,
+          prefix: toLatin1(quota!.prefix),
+          keys,
+          bytes,
+        })),
         isRestricted: auth?.enabled !== false && !('username' in credentials && credentials.username === 'root'),
       };
     },
@@ -55,7 +65,7 @@ export function storeOf({ session, settings, limited }: Connected, flags: Flags)
         target: rpc.Compare_CompareTarget.MOD,
         targetUnion: { $case: 'modRevision' as const, value: revision },
       }));
-      const { succeeded, header } = await session.call(txn, { compare, success: operations.map(requestOf) }, limited);
+      const { succeeded, header } = await session.call(txn, { compare, success: operations.map(requestOf) }, forWrites);
       return succeeded ? header!.revision : undefined;
     },
   };
