@@ -35,10 +35,12 @@ export class RemedyRig implements AsyncDisposable {
   readonly directory: string = mkdtempSync(join(tmpdir(), 'kontiki-remedies-'));
   readonly #members = new Map<string, ServerProcess>();
   #initialCluster = '';
+  #hasSelfReports = true;
 
   /** Creates the members m1 to m3, and starts none. */
   static async create(kind: 'kontiki' | 'etcd' = 'kontiki'): Promise<RemedyRig> {
     const rig = new RemedyRig();
+    rig.#hasSelfReports = kind === 'kontiki';
     const ports = await freePorts(6);
     for (const name of ['m1', 'm2', 'm3']) {
       const [clientPort, peerPort, directory] = [ports.pop()!, ports.pop()!, join(rig.directory, name)];
@@ -102,7 +104,7 @@ export class RemedyRig implements AsyncDisposable {
         members.filter(({ version }) => version !== ''),
         stdout,
       ).toHaveLength(this.running.length);
-      expect(unchecked.join()).not.toContain('no self-report');
+      if (this.#hasSelfReports) expect(unchecked.join()).not.toContain('no self-report');
       expect(
         findings.map((each) => each.rule),
         stdout,
