@@ -185,3 +185,19 @@ scenario(
   },
   ['--memory-budget=128MiB'],
 );
+
+scenario('a prefix keeps its rate while more writes wait than can meet their deadlines', async ([m], { time }) => {
+  await m.set({ maxWrites: 5 });
+  const endMs = time.clock.monotonic() + 20_000;
+  let acknowledged = 0;
+  const flood = async (i: number): Promise<void> => {
+    await pause(time.clock, 30 * i);
+    while (time.clock.monotonic() < endMs)
+      await m.put('a/1', 0, 1000).then(
+        () => acknowledged++,
+        () => {},
+      );
+  };
+  await Promise.all(times(30, flood));
+  expect(Math.abs(acknowledged - 5 * 20)).toBeLessThan(20);
+});

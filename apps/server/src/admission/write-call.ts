@@ -4,6 +4,7 @@ import type { Identity } from '@kontiki/auth';
 export interface WriteCall {
   readonly message: Uint8Array;
   readonly startedMs: number;
+  readonly deadlineMs?: number;
   readonly by: Identity | undefined;
   readonly cancelled: boolean;
   onCancel(callback: () => void): void;

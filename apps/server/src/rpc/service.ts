@@ -38,6 +38,8 @@ export interface StreamControl {
 
 /** A call with one request and one response. */
 export interface UnaryCall extends Call {
+  /** The monotonic time at which the client gives up. */
+  readonly deadlineMs?: number;
   /** The encoded request. Must not be kept after the call has ended. */
   readonly message: Uint8Array;
   /** Monotonic time of the arrival. */

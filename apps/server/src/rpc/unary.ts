@@ -92,6 +92,10 @@ class GrpcUnaryCall extends GrpcCall implements UnaryCall {
     this.startedMs = method.clock.monotonic();
   }
 
+  get deadlineMs(): number {
+    return this.#raw.deadlineMs;
+  }
+
   get message(): Uint8Array {
     return this.#detached ?? this.#raw.message;
   }

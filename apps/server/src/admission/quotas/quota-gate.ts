@@ -88,10 +88,14 @@ export class QuotaGate {
     this.#hold(shares, heldBytes);
     let reservations: readonly Reservation[] = [];
     try {
-      for (let isDue = false; !isDue; ) {
-        const delayMs = this.#delayOf(shares);
-        reservations = reserveRate(shares, waiter);
-        isDue = delayMs === 0 || (await this.#sleep(delayMs, shares, reservations, call));
+      for (let isDue = false, isFirst = true; !isDue; isFirst = false) {
+        const delayMs = this.#delayOf(shares, isFirst);
+        // A write that may miss its deadline takes no place in the queue. Otherwise such writes would delay each other
+        // until all time out, and the rate would go unused.
+        const remainingMs = (call.deadlineMs ?? Number.POSITIVE_INFINITY) - this.#clock.monotonic();
+        const isQueued = delayMs === 0 || delayMs <= remainingMs / 2;
+        reservations = isQueued ? reserveRate(shares, waiter) : [];
+        isDue = delayMs === 0 || ((await this.#sleep(delayMs, shares, reservations, call)) && isQueued);
         checkNotCancelled(call);
       }
       // All writes take the accounts in the same order, so none waits for a write that waits for it.
@@ -126,11 +130,11 @@ export class QuotaGate {
     for (const { account } of shares) account.waitingBytes += bytes;
   }
 
-  #delayOf(shares: readonly Share[]): number {
+  #delayOf(shares: readonly Share[], isCounted: boolean): number {
     let longestMs = 0;
     for (const { account } of shares) {
       const delayMs = account.delayMs(this.#clock.monotonic());
-      if (delayMs > 0) account.delayedWrites++;
+      if (delayMs > 0 && isCounted) account.delayedWrites++;
       longestMs = Math.max(longestMs, delayMs);
     }
     return Math.min(Math.ceil(longestMs), MAX_DELAY_MS);
