@@ -68,14 +68,16 @@ export class LogImage {
       case 'hardState':
         this.hardState = item.hardState;
         break;
-      case 'compacted': {
-        const { index, term } = item.meta;
-        if (index <= this.base.index) break;
-        this.entries = this.entries.slice(index - this.base.index);
-        this.base = { index, term };
+      case 'compacted':
+        this.dropUpTo(item.meta);
         break;
-      }
     }
+  }
+
+  dropUpTo({ index, term }: LogImage['base']): void {
+    if (index <= this.base.index) return;
+    this.entries = this.entries.slice(index - this.base.index);
+    this.base = { index, term };
   }
 
   /** Equal for logs with the same content. */

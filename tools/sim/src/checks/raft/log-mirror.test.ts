@@ -106,3 +106,18 @@ describe('a mirror of a log', () => {
     expect(mirror.durable.hardState.term).toBe(0);
   });
 });
+
+const entries = (...terms: number[]) =>
+  terms.map((term, i) => ({ index: i + 1, term, kind: 'normal' as const, data: new Uint8Array(0) }));
+
+it('accepts a log that begins before its snapshot mark, unless entries differ or are missing', () => {
+  const recover = (...terms: number[]): void => {
+    const mirror = new LogMirror();
+    mirror.founded({ entries: entries(1, 2, 2) });
+    mirror.durable.dropUpTo({ index: 2, term: 2 });
+    mirror.recovered({ entries: entries(...terms) });
+  };
+  expect(() => recover(1, 2, 2)).not.toThrow();
+  expect(() => recover(1, 2)).toThrow('none that a crash can leave');
+  expect(() => recover(1, 1, 2)).toThrow('none that a crash can leave');
+});

@@ -37,6 +37,9 @@ export class LogMirror {
   recovered(log: RecoveredLog): void {
     const found = LogImage.of(log);
     const possible = this.durable.copy();
+    // A member whose database has lost its end also reads the retained entries before its last snapshot mark.
+    const { base } = possible;
+    if (found.termAt(base.index) === base.term) found.dropUpTo(base);
     const summary = found.summary();
     let legal = possible.summary() === summary;
     const items = this.#pending.flatMap((pending) => pending.items);
