@@ -1,3 +1,4 @@
+import { kontiki } from '@kontiki/proto';
 import { type Client, ok } from '@kontiki-tools/harness';
 import { afterEach, expect, it } from 'vitest';
 import { FEATURE_GATES } from '../../src/config/feature-gates.js';
@@ -28,6 +29,8 @@ const NOT_SEEN = [
   'etcd_disk_defrag_inflight',
   'etcd_mvcc_db_open_read_transactions',
   'etcd_server_proposals_pending',
+  // Needs repeated reads of more values than the usual cache holds.
+  'kontiki_server_hot_cache_bytes',
   // Needs hundreds of busy clients.
   'kontiki_server_flood_paced',
   // Needs a member at its budget: see test/memory-refusals.slow.test.ts.
@@ -81,6 +84,7 @@ it('feeds every metric that is not marked idle, and none that is', async () => {
   disposals.push(() => client.close());
 
   const watching = await doEverything(client);
+  await exceedQuota(client);
   await alarmAndCheckHealth(server, client);
   await server.get('/livez');
   const scrape = async (): Promise<ReadonlyMap<string, Shown>> => readExposition((await server.get('/metrics')).body);
@@ -163,6 +167,15 @@ async function doEverything(client: Client): Promise<{ cancel(): void }> {
     expect((await broken.ended).code).toBe(13);
   }
   return watching;
+}
+
+async function exceedQuota(client: Client): Promise<void> {
+  const { path, requestType } = kontiki.QuotasDefinition.methods.set;
+  const request = requestType.create({ quota: { prefix: bytes('q/'), maxKeys: 1, maxWrites: 5 } });
+  expect((await client.raw.unary(path, requestType.encode(request).finish())).code).toBe(0);
+  const puts = await Promise.all(Array.from({ length: 12 }, () => client.kv.put({ key: bytes('q/1') })));
+  expect(puts.every((put) => put.ok)).toBe(true);
+  expect((await client.kv.put({ key: bytes('q/2') })).ok).toBe(false);
 }
 
 async function alarmAndCheckHealth(server: InProcess, client: Client): Promise<void> {
