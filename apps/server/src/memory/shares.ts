@@ -32,8 +32,6 @@ export interface MemoryShares {
   readonly responses: number;
   /** One response that the gateway converts whole, which takes five times its size. Longer ones are converted in chunks. */
   readonly jsonResponse: number;
-  /** One keys-only response that is encoded in a single pass. */
-  readonly keysResponse: number;
   /** Send buffers that are kept for reuse. */
   readonly freeBuffers: number;
   /** The young generation of V8's heap. */
@@ -69,7 +67,6 @@ export function sharesOf(budgetBytes: number = Number.POSITIVE_INFINITY): Memory
     // Clients can keep it full, and writes must go on beside it.
     responses: share(2, 32, 1024, 192 * MIB),
     jsonResponse: share(1024, 1 / 8, 1, 0),
-    keysResponse: share(512, 1, 8, 0),
     freeBuffers: share(64, 2, 16),
     youngGeneration: share(32, 4, 32),
   };

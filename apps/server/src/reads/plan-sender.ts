@@ -3,7 +3,7 @@ import type { StallTimer } from '@kontiki/daemon/net';
 import type { MessageSource } from '@kontiki/grpc';
 import type { PlanReader, Steps } from '@kontiki/mvcc';
 import { errors } from '@kontiki/proto';
-import { type KvOutcome, type KvResponseOptions, PlannedMessage, type PlannedResponses } from '@kontiki/rules';
+import { type KvResponseOptions, PlannedMessage, type PlannedResponses } from '@kontiki/rules';
 import type { Logger } from '@kontiki/std';
 import type { Call, OutgoingMessage, StreamCall, UnaryCall } from './calls.js';
 import { CompactionHolds, type CompactionHoldsOptions, RELEASE_TEXTS } from './compaction-holds.js';
@@ -28,8 +28,6 @@ export interface PlanSenderOptions extends CompactionHoldsOptions {
   isQueueLong?(): boolean;
   /** Default: {@link MAX_WHOLE_BYTES}. */
   readonly maxWholeBytes?: number | undefined;
-  /** The same for a keys-only range, which needs a second pass through the index if it is not kept. Default: `maxWholeBytes`. */
-  readonly maxWholeKeysBytes?: number | undefined;
 }
 
 type Measurement = Steps<OutgoingMessage | PlannedMessage>;
@@ -65,10 +63,8 @@ export class PlanSender {
   }
 
   /** What the next measurement may keep in memory. */
-  limitsFor(outcome: KvOutcome): Required<Pick<KvResponseOptions, 'maxWholeBytes' | 'fillsCaches'>> {
-    const isKeysOnly = outcome.kind === 'range' && outcome.read.plan.keysOnly;
-    const { maxWholeBytes: usualBytes = MAX_WHOLE_BYTES, maxWholeKeysBytes = usualBytes } = this.#options;
-    const maxWholeBytes = isKeysOnly ? maxWholeKeysBytes : usualBytes;
+  get limits(): Required<Pick<KvResponseOptions, 'maxWholeBytes' | 'fillsCaches'>> {
+    const { maxWholeBytes = MAX_WHOLE_BYTES } = this.#options;
     const fillsCaches = this.#measuring < MAX_KEEPING;
     const isShort = !fillsCaches || this.#options.isQueueLong?.() === true;
     return { maxWholeBytes: isShort ? Math.min(maxWholeBytes, SHORT_WHOLE_BYTES) : maxWholeBytes, fillsCaches };

@@ -213,7 +213,7 @@ function planResponse(
   oldestRevision: number,
 ): PlannedResponse {
   const reader = member.store.planned.reader(oldestRevision);
-  const { maxWholeBytes: ofMember, fillsCaches } = plans.limitsFor(outcome);
+  const { maxWholeBytes: ofMember, fillsCaches } = plans.limits;
   const maxWholeBytes = Math.min(ofMember, call.maxWholeBytes ?? ofMember);
   const options = { reader, header: headers.encode(revision), maxWholeBytes, fillsCaches };
   return { reader, revision, measurement: measureResponse(outcome, options) };

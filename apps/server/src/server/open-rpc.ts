@@ -69,7 +69,6 @@ export function openRpc(
       logger: logger.named('rpc'),
       isSpaceShort: () => member.database.sizeBytes() > (member.quota.limitBytes ?? Number.POSITIVE_INFINITY) / 2,
       isMemberBlocked: () => isMemberBlocked(member),
-      maxWholeKeysBytes: limits?.responses?.maxWholeBytes ?? shares.keysResponse,
       isQueueLong: () => server.queuedBytes > shares.responses / 4,
       ...limits?.responses,
     }),
