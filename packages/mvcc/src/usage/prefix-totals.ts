@@ -4,7 +4,7 @@
  * Invariant: `keys` and `bytes`, corrected by the sizes of the `unread` versions, are those of the keys before
  * `uncounted`. Writes change the totals only for these keys; the count finds the others later.
  */
-import { assert, type Clock, Deferred } from '@kontiki/std';
+import { assert, type Clock, Deferred, fromLatin1, toLatin1 } from '@kontiki/std';
 import { prefix as below } from '../range.js';
 import type { StoreState } from '../store-state.js';
 import { TimeSlicer } from '../time-slicer.js';
@@ -95,7 +95,8 @@ export class PrefixTotals {
       'tracked prefixes must be ascending, not empty and not nested',
     );
     const before = new Map(this.#totals.map((total) => [total.prefix, total]));
-    this.#prefixes = [...prefixes];
+    // Copies, because V8 compares slices of longer strings much more slowly, and each write searches these.
+    this.#prefixes = prefixes.map((prefix) => toLatin1(fromLatin1(prefix)));
     this.#totals = prefixes.map((prefix) => before.get(prefix) ?? new Total(prefix));
     for (const total of this.#totals) if (!before.delete(total.prefix)) this.#schedule(total);
     for (const total of before.values()) {
