@@ -54,6 +54,8 @@ export interface LoadSettings {
 export interface PreparedLoad {
   /** The measured part: the server's CPU time and memory are read immediately before and after. */
   run(): Promise<Outcome>;
+  /** Like `run`, for a number of operations instead of a duration. */
+  runCount?(count: number): Promise<Outcome>;
   /** Checks the results after the measurement. @throws Error if they are wrong */
   check?(): Promise<void>;
   /** Releases what `prepare` created; always called. */

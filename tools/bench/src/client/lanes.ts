@@ -7,8 +7,13 @@ export type Lane = (done: () => void) => void;
  * Runs several sequences of requests concurrently for a duration; each sends its next request when it has the
  * response.
  * Waits for the pending responses at the end.
+ * @param count  ends the run after this many requests, but each lane sends one
  */
-export function runLanes(lanes: readonly Lane[], seconds: number): Promise<Work & { latenciesMs: Float64Array }> {
+export function runLanes(
+  lanes: readonly Lane[],
+  seconds: number,
+  count: number = Number.POSITIVE_INFINITY,
+): Promise<Work & { latenciesMs: Float64Array }> {
   return new Promise((resolve) => {
     const latencies: number[] = [];
     const startedAt = performance.now();
@@ -20,7 +25,7 @@ export function runLanes(lanes: readonly Lane[], seconds: number): Promise<Work 
         const now = performance.now();
         latencies.push(now - sentAt);
         sentAt = now;
-        if (now < endAt) {
+        if (now < endAt && latencies.length + busy <= count) {
           lane(done);
         } else if (--busy === 0) {
           const took = (now - startedAt) / 1e3;

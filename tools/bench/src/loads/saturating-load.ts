@@ -55,6 +55,11 @@ async function prepare(load: RequestLoad, { server, shape }: LoadContext): Promi
         requests += work.count;
         return { work, generatorCores: (user + system) / 1e6 / work.seconds };
       },
+      async runCount(count) {
+        const work = await runLanes(lanes, Number.POSITIVE_INFINITY, count);
+        requests += work.count;
+        return { work };
+      },
       async check() {
         if (refused > 0) throw new Error(`${load.title}: ${refused} requests failed`);
         await check(requests, dataBytes);

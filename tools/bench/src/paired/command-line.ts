@@ -12,6 +12,8 @@ export interface PairedArguments {
   readonly baseline?: string;
   readonly runs: number;
   readonly seconds: number;
+  /** Whether this build, and not the baseline, has quotas. */
+  readonly quotas?: boolean;
   readonly nodeVersion: string;
 }
 
@@ -23,7 +25,8 @@ export function parsePairedArguments(args: readonly string[]): PairedArguments {
     .option('--baseline <path>', 'another built checkout, or its main.js (default: this build)', builtServer)
     .addOption(only.default(loadsNamed('cluster-put'), 'cluster-put'))
     .option('--runs <n>', 'runs of each load, each with new servers', integerArgument(1), 4)
-    .option('--seconds <n>', 'duration of each run', positive, 8)
+    .option('--seconds <n>', 'duration of each run', positive, 15)
+    .option('--quotas', 'give this build 1,000 quotas that cover the keys, to show their cost')
     .option('--node-version <version>', 'a version from npm, or a path', imageNodeVersion())
     .parse(args, { from: 'user' })
     .opts<PairedArguments>();

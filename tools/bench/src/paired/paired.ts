@@ -11,9 +11,15 @@ import { EXIT_MISSING, missing, openScratch } from '../machine.js';
 import { BenchServer } from '../server.js';
 import { parsePairedArguments } from './command-line.js';
 import { pin, twoCores } from './cores.js';
+import { setQuotas } from './quotas.js';
 import { type Pair, pairedText } from './report.js';
 
+/** Both builds do the same work in a round, so that they save snapshots and grow their indexes equally often. */
+const ROUND_OPERATIONS = 50_000;
+
 interface Conditions {
+  readonly seconds: number;
+  readonly quotas: boolean;
   readonly shape: LoadSettings;
   readonly scratch: string;
   readonly cores: readonly [servers: string, load: string];
@@ -21,7 +27,7 @@ interface Conditions {
 
 /** Runs `bench paired`, and prints its report. @returns the exit code */
 export async function paired(args: readonly string[]): Promise<number> {
-  const { only, baseline, runs, seconds, nodeVersion } = parsePairedArguments(args);
+  const { only, baseline, runs, seconds, quotas = false, nodeVersion } = parsePairedArguments(args);
   const lacks = missing(['kontiki'], undefined);
   for (const lack of lacks) console.error(`bench needs ${lack}`);
   if (lacks.length > 0) return EXIT_MISSING;
@@ -29,8 +35,8 @@ export async function paired(args: readonly string[]): Promise<number> {
   const node = nodeBinary(nodeVersion);
   const current: BenchTarget = { name: 'current', kind: 'kontiki', node: node.path };
   const targets = [current, { ...current, name: 'baseline', ...(baseline && { kontiki: baseline }) }];
-  const shape = { connections: 100, streams: 10, seconds, warmUpSeconds: 2, steadySeconds: 0, keys: 0, kills: 0 };
-  const conditions = { shape, scratch: openScratch(), cores: twoCores() };
+  const shape = { connections: 100, streams: 10, seconds: 2, warmUpSeconds: 1, steadySeconds: 0, keys: 0, kills: 0 };
+  const conditions = { seconds, quotas, shape, scratch: openScratch(), cores: twoCores() };
   const results = new Map<string, Pair[]>(only.map(({ name }) => [name, []]));
   for (const load of only) {
     for (let run = 1; run <= runs; run++) {
@@ -39,7 +45,8 @@ export async function paired(args: readonly string[]): Promise<number> {
       results.get(load.name)!.push({ current: micros.get('current')!, baseline: micros.get('baseline')! });
     }
   }
-  console.log(`Node ${node.version}; the baseline is ${baseline ?? 'this build, so the ratios show the noise'}.`);
+  const same = quotas ? 'this build without quotas' : 'this build, so the ratios show the noise';
+  console.log(`Node ${node.version}; the baseline is ${baseline ?? same}.`);
   console.log(`Medians of ${runs} runs, with their range.\n\n${pairedText(results)}`);
   return 0;
 }
@@ -48,7 +55,7 @@ export async function paired(args: readonly string[]): Promise<number> {
 async function measure(
   load: Load,
   targets: readonly BenchTarget[],
-  { shape, scratch, cores }: Conditions,
+  { seconds, quotas, shape, scratch, cores }: Conditions,
 ): Promise<ReadonlyMap<string, number>> {
   // Members that share a core can miss heartbeats.
   const setup = { ...load.setup, flags: [...(load.setup?.flags ?? []), '--election-timeout=3000'] };
@@ -56,17 +63,20 @@ async function measure(
   const prepared: PreparedLoad[] = [];
   try {
     for (const contestant of targets) servers.push(await BenchServer.start({ contestant, setup }));
+    if (quotas) await setQuotas(servers.find(({ contestant }) => contestant.name === 'current')!.url);
     const prepare = async (server: BenchServer, i: number): Promise<void> => {
       prepared[i] = await load.prepare({ server, shape, scratch: mkdtempSync(join(scratch, 'paired-')) });
     };
     await Promise.all(servers.map(prepare));
     for (const { pid } of servers.flatMap(({ members }) => members)) pin(pid!, [cores[0]]);
     pin(process.pid, [cores[1]]);
+    // Not measured: the members adapt to the single core, and finish compiling.
+    await runRounds(prepared, seconds / 4);
     const before = servers.map((server) => server.usage().cpuSeconds);
-    const outcomes = await Promise.all(prepared.map((each) => each.run()));
+    const counts = await runRounds(prepared, seconds);
     const micros = servers.map((server, i) => {
-      const seconds = server.usage().cpuSeconds - before[i]!;
-      return [server.contestant.name, (1e6 * seconds) / outcomes[i]!.work!.count] as const;
+      const cpuSeconds = server.usage().cpuSeconds - before[i]!;
+      return [server.contestant.name, (1e6 * cpuSeconds) / counts[i]!] as const;
     });
     for (const each of prepared) await each.check?.();
     return new Map(micros);
@@ -75,4 +85,14 @@ async function measure(
     for (const each of prepared) await each?.close?.();
     for (const server of servers) await server.dispose();
   }
+}
+
+/** @returns the number of operations of each load */
+async function runRounds(loads: readonly PreparedLoad[], seconds: number): Promise<readonly number[]> {
+  let counts = loads.map(() => 0);
+  for (const endMs = performance.now() + 1000 * seconds; performance.now() < endMs; ) {
+    const outcomes = await Promise.all(loads.map((load) => load.runCount?.(ROUND_OPERATIONS) ?? load.run()));
+    counts = counts.map((count, i) => count + outcomes[i]!.work!.count);
+  }
+  return counts;
 }
