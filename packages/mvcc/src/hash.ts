@@ -24,7 +24,7 @@ const BUCKET = 'key';
 /** Versions processed between two checks of the time slice. */
 const STRIDE = 64;
 /** The checksums of a chunk are verified in one step. */
-const CHUNK_BYTES = 512 * 1024;
+const CHUNK_BYTES = 256 * 1024;
 
 export interface HistoryHash {
   /** CRC-32C. */
