@@ -9,8 +9,9 @@ import { MAJORITY_PATH } from './majority.js';
 import type { PeerHttpPort, PeerHttpRequest, PeerHttpResponse } from './peer-http-client.js';
 import { PeerRequestError } from './peer-request-error.js';
 import { parseRemoval, REJOIN_PATH, REMOVAL_PATH } from './rebuild-requests.js';
-import { idOf, parseJson } from './remote-json.js';
+import { idOf } from './remote-json.js';
 import { parseCondition } from './remote-text.js';
+import { decoded, jsonIn, malformed, objectIn, textIn } from './response-body.js';
 import { type MemberStatus, parseStatus, STATUS_PATH } from './status.js';
 
 /** Member of the cluster, as another member describes it. */
@@ -371,37 +372,6 @@ function membersIn(response: PeerHttpResponse): readonly RemoteMember[] {
 
 function texts(value: unknown): readonly string[] {
   return Array.isArray(value) ? value.filter((one) => typeof one === 'string') : [];
-}
-
-function objectIn(response: PeerHttpResponse): Readonly<Record<string, unknown>> {
-  const value = jsonIn(response);
-  if (typeof value !== 'object' || value === null) throw malformed(response, 'not a JSON object');
-  return value as Readonly<Record<string, unknown>>;
-}
-
-function jsonIn(response: PeerHttpResponse): unknown {
-  try {
-    return parseJson(new TextDecoder().decode(response.body));
-  } catch (error) {
-    throw malformed(response, 'not JSON', error);
-  }
-}
-
-function decoded<T>(response: PeerHttpResponse, type: { decode(bytes: Uint8Array): T }): T {
-  try {
-    return type.decode(response.body);
-  } catch (error) {
-    throw malformed(response, 'not the expected message', error);
-  }
-}
-
-/** The beginning of the body in one line. */
-function textIn({ body }: PeerHttpResponse): string {
-  return new TextDecoder().decode(body.subarray(0, 1024)).replace(/\s+/g, ' ').trim();
-}
-
-function malformed({ url }: PeerHttpResponse, reason: string, cause?: unknown): PeerRequestError {
-  return new PeerRequestError('REMOTE_MALFORMED', `invalid response from ${url}: ${reason}`, { cause });
 }
 
 function otherCluster({ url }: PeerHttpResponse): PeerRequestError {
