@@ -35,7 +35,8 @@ export async function paired(args: readonly string[]): Promise<number> {
   const node = nodeBinary(nodeVersion);
   const current: BenchTarget = { name: 'current', kind: 'kontiki', node: node.path };
   const targets = [current, { ...current, name: 'baseline', ...(baseline && { kontiki: baseline }) }];
-  const shape = { connections: 100, streams: 10, seconds: 2, warmUpSeconds: 1, steadySeconds: 0, keys: 0, kills: 0 };
+  // A warm-up by duration gives the builds different histories, so it is left to the first rounds.
+  const shape = { connections: 100, streams: 10, seconds: 2, warmUpSeconds: 0.1, steadySeconds: 0, keys: 0, kills: 0 };
   const conditions = { seconds, quotas, shape, scratch: openScratch(), cores: twoCores() };
   const results = new Map<string, Pair[]>(only.map(({ name }) => [name, []]));
   for (const load of only) {
@@ -71,7 +72,7 @@ async function measure(
     for (const { pid } of servers.flatMap(({ members }) => members)) pin(pid!, [cores[0]]);
     pin(process.pid, [cores[1]]);
     // Not measured: the members adapt to the single core, and finish compiling.
-    await runRounds(prepared, seconds / 4);
+    await runRounds(prepared, seconds / 2);
     const before = servers.map((server) => server.usage().cpuSeconds);
     const counts = await runRounds(prepared, seconds);
     const micros = servers.map((server, i) => {
