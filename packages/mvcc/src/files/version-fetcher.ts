@@ -96,8 +96,10 @@ export class VersionFetcher {
     const isSequential = extent === this.#extentOfLastGet;
     this.#extentOfLastGet = extent;
     const length = versionLength(extent, ordinal) ?? extent.bytes;
-    if (miss !== 'first' || fitsCache || isSequential || length > MAX_BATCHED_GET_BYTES) {
-      return this.#fetchExtent(segment, extent, miss === 'evicted').then(() => undefined);
+    const isLong = length > MAX_BATCHED_GET_BYTES;
+    if (miss !== 'first' || fitsCache || isSequential || isLong) {
+      // A long value gains little from the hot cache, and copying it there makes other requests wait.
+      return this.#fetchExtent(segment, extent, miss === 'evicted' && !isLong).then(() => undefined);
     }
     this.#options.cache.onMiss(extent.bytes);
     return this.#gets.read(ordinal);
