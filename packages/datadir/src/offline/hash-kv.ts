@@ -7,6 +7,7 @@ import { hasDatabaseFiles } from './database-directory.js';
 import { type HashKvResult, hashHistory } from './hash-history.js';
 import { openStoppedMember } from './stopped-member.js';
 import { openStoredDatabase } from './stored-database.js';
+import { whileVerifying } from './while-verifying.js';
 
 export type { HashKvResult };
 
@@ -21,7 +22,7 @@ export interface HashKvOptions extends CommandOptions {
 
 /**
  * The checksum that HashKV of a server with this data gives. After a crash the log may have later revisions than the database, which is
- * hashed as it is.
+ * hashed as it is. If a snapshot ends with a SHA-256, that must be right.
  * @throws OfflineError `OFFLINE_NOT_FOUND`, `OFFLINE_IN_USE`, `OFFLINE_CORRUPT`, `OFFLINE_REVISION`
  */
 export async function hashKv(options: HashKvOptions): Promise<HashKvResult> {
@@ -39,11 +40,14 @@ export async function hashKv(options: HashKvOptions): Promise<HashKvResult> {
 async function hashFile(path: string, options: HashKvOptions): Promise<HashKvResult> {
   await refuseLockedFile(path);
   const database = await openStoredDatabase(nodeFileSystem, path);
-  try {
+  const hash = async (): Promise<HashKvResult> => {
     const { scheduled = -1, finished = -1 } = readMarks(await database.read({}, 'check', SmallTables.read));
     const compactedRevision = Math.max(scheduled, finished);
     const scan = (phase: 'check' | 'hash') => database.history(options, phase);
-    return await hashHistory({ compactedRevision, scan }, options.revision ?? 0);
+    return hashHistory({ compactedRevision, scan }, options.revision ?? 0);
+  };
+  try {
+    return await (database.hasChecksum ? whileVerifying(database, options, hash) : hash());
   } finally {
     await database.close();
   }

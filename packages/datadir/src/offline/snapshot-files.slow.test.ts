@@ -54,4 +54,15 @@ describe('a snapshot file', () => {
     await expect(snapshotStatus(missing)).rejects.toMatchObject({ code: 'OFFLINE_NOT_FOUND', message });
     await expect(hashKv({ path: missing })).rejects.toMatchObject({ code: 'OFFLINE_NOT_FOUND', message });
   });
+
+  it('is hashed only if its checksum is right or absent', async () => {
+    const { backend, model } = await makeRandomStore([{ kind: 'put', key: 'a', bytes: 20_000 }]);
+    await writeSnapshot(file, backend);
+    const bytes = readFileSync(file);
+    writeFileSync(file, bytes.subarray(0, -32));
+    expect(await hashKv({ path: file })).toEqual(model.hash());
+    bytes[bytes.indexOf(Buffer.alloc(100, 20_000 & 0xff)) + 50]! ^= 1;
+    writeFileSync(file, bytes);
+    await expect(hashKv({ path: file })).rejects.toThrow('expected sha256');
+  });
 });
