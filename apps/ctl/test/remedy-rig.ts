@@ -8,7 +8,7 @@ import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import type { Diagnosis, Finding } from '@kontiki/diagnosis';
-import { freePorts, ServerProcess } from '@kontiki-tools/harness';
+import { freePorts, type MemberOptions, type ServerOptions, ServerProcess } from '@kontiki-tools/harness';
 import { expect, vi } from 'vitest';
 import { runInProcess } from './in-process.js';
 
@@ -29,26 +29,28 @@ export interface Choices {
   readonly subject?: string;
   /** Called with the output and the file of each import preview. */
   review?(preview: string, file: string): void;
+  /** Called before each step that applies, to do what the rig cannot. */
+  beforeStep?(text: string): Promise<void>;
 }
 
 export class RemedyRig implements AsyncDisposable {
   readonly directory: string = mkdtempSync(join(tmpdir(), 'kontiki-remedies-'));
   readonly #members = new Map<string, ServerProcess>();
+  readonly #settings = new Map<string, MemberOptions>();
   #initialCluster = '';
   #hasSelfReports = true;
 
   /** Creates the members m1 to m3, and starts none. */
   static async create(kind: 'kontiki' | 'etcd' = 'kontiki'): Promise<RemedyRig> {
     const rig = new RemedyRig();
-    rig.#hasSelfReports = kind === 'kontiki';
     const ports = await freePorts(6);
     for (const name of ['m1', 'm2', 'm3']) {
       const [clientPort, peerPort, directory] = [ports.pop()!, ports.pop()!, join(rig.directory, name)];
       mkdirSync(directory);
       const addresses = { clientPort, peerPort, advertisedPeerUrl: `http://127.0.0.1:${peerPort}` };
       const cluster = { initialCluster: () => rig.#initialCluster, initialClusterState: () => 'new' as const };
-      const member = { name, directory, ...addresses, ...cluster };
-      rig.#members.set(name, ServerProcess.ofMember({ kind, member }));
+      rig.#settings.set(name, { name, directory, ...addresses, ...cluster });
+      rig.configure(name, { kind });
     }
     return rig;
   }
@@ -59,6 +61,12 @@ export class RemedyRig implements AsyncDisposable {
 
   get running(): readonly string[] {
     return [...this.#members].flatMap(([name, { pid }]) => (pid === undefined ? [] : name));
+  }
+
+  /** Gives a stopped member another program, or flags for all later starts. */
+  configure(name: string, options: Pick<ServerOptions, 'kind' | 'flags'>): void {
+    this.#members.set(name, ServerProcess.ofMember({ ...options, member: this.#settings.get(name)! }));
+    if (options.kind === 'etcd') this.#hasSelfReports = false;
   }
 
   /** Sets the `--initial-cluster` of later starts, and returns it. */
@@ -96,9 +104,14 @@ export class RemedyRig implements AsyncDisposable {
   }
 
   /** Waits until `doctor` has read every running member, and reports this rule. */
-  finding(rule: string): Promise<Finding> {
+  async finding(rule: string, ...flags: readonly string[]): Promise<Finding> {
+    return (await this.findings([rule], ...flags)).get(rule)!;
+  }
+
+  /** Like {@link finding}, for several rules. @returns the first finding of each reported rule, in the printed order */
+  findings(rules: readonly string[], ...flags: readonly string[]): Promise<ReadonlyMap<string, Finding>> {
     return vi.waitFor(async () => {
-      const { stdout } = await runInProcess(['doctor', '-w', 'json', `--endpoints=${this.#endpoints}`]);
+      const { stdout } = await runInProcess(['doctor', '-w', 'json', `--endpoints=${this.#endpoints}`, ...flags]);
       const { findings, members, unchecked } = JSON.parse(stdout) as Diagnosis;
       expect(
         members.filter(({ version }) => version !== ''),
@@ -108,8 +121,8 @@ export class RemedyRig implements AsyncDisposable {
       expect(
         findings.map((each) => each.rule),
         stdout,
-      ).toContain(rule);
-      return findings.find((each) => each.rule === rule)!;
+      ).toEqual(expect.arrayContaining([...rules]));
+      return new Map(findings.map(({ rule }) => [rule, findings.find((each) => each.rule === rule)!]));
     }, PATIENCE);
   }
 
@@ -119,6 +132,7 @@ export class RemedyRig implements AsyncDisposable {
     for (const { text, command, invocation } of remedy) {
       if (/^(?:Only if|If|Unless) /.test(text) && !conditions?.test(text)) continue;
       if (choices.impossible?.test(text)) continue;
+      await choices.beforeStep?.(text);
       const action = text.replace(/^Only if .*?: /, '');
       const names = /stop all members|one member at a time/i.test(action)
         ? this.running

@@ -115,6 +115,7 @@ it.each<[string, Changes]>([
   ['corrupt-data', { c: { revision: 50, hash: undefined } }],
   ['low-memory', { c: { trouble: ['low_memory'] } }],
   ['slow-disk', { c: slowFsyncs(60) }],
+  ['open-files', { c: { openFiles: 1024 - 150, maxOpenFiles: 1024 } }],
   ['frequent-elections', { all: { leaderChanges: 12 } }],
   ['mixed-versions', { c: { version: '3.6.0' } }],
   ['security-advisories', { all: { kontikiVersion: '0.1.0' } }],
@@ -209,6 +210,20 @@ it.each<[string, Change]>([
       .findings.map(({ severity, rule }) => `${severity} ${rule}`)
       .join(),
   ).toBe(expected);
+});
+
+it('does not advise automatic compaction to members that have it', () => {
+  const all = { revision: 1e6, ...configured({}) };
+  expect(diagnoseWith({ all }).findings).toEqual([]);
+  expect(diagnoseWith({ all, c: configured({ autoCompaction: false }) }).findings[0]!.rule).toBe('uncompacted');
+});
+
+it('changes peer URLs to https only while all members run', () => {
+  const all = configured({ peerExposure: 'plaintext' });
+  const stepsWith = (c: Change): string =>
+    JSON.stringify(diagnoseWith({ all, c }).findings.find(({ rule }) => rule === 'open-peer-port')!.remedy);
+  expect(stepsWith({})).toContain('member update c --peer-urls=https://c:2380');
+  expect(stepsWith(down)).not.toMatch(/member update|Restart/);
 });
 
 it('says whose settings it could not check', () => {

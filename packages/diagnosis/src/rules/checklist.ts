@@ -1,14 +1,15 @@
 import type { Cluster } from '../clusters.js';
 import type { ReportedSettings, ServerFacts } from '../facts.js';
-import type { Finding } from '../finding.js';
+import type { Finding, Step } from '../finding.js';
 import { labels } from './text.js';
+import { CLIENT_TLS_STEPS, peerTlsSteps } from './tls-steps.js';
 
 const GUIDE = 'docs/production-checklist.md';
 
 interface Risk extends Pick<Finding, 'rule' | 'summary'> {
   applies(settings: ReportedSettings): boolean;
   readonly evidence: string;
-  readonly remedy: string;
+  remedy(cluster: Cluster): readonly Step[];
   readonly guide: string;
 }
 
@@ -18,7 +19,9 @@ const RISKS: readonly Risk[] = [
     applies: ({ unsafeNoFsync }) => unsafeNoFsync,
     summary: 'A power failure can lose acknowledged writes',
     evidence: '--unsafe-no-fsync is set',
-    remedy: 'Remove the setting from the flags, variables or configuration file, and restart one member at a time',
+    remedy: () => [
+      { text: 'Remove the setting from the flags, variables or configuration file, and restart one member at a time' },
+    ],
     guide: GUIDE,
   },
   {
@@ -26,7 +29,9 @@ const RISKS: readonly Risk[] = [
     applies: ({ authentication, clientExposure }) => !authentication && ['plaintext', 'tls'].includes(clientExposure),
     summary: 'Anyone who reaches the client port can read and change all keys',
     evidence: 'listens on the network, without authentication or client certificates',
-    remedy: 'Give each application a user, and then enable authentication',
+    remedy: () => [
+      { text: 'Add the user root, give each application a user and a role, and then enable authentication' },
+    ],
     guide: 'docs/guides/users-and-roles.md',
   },
   {
@@ -34,22 +39,22 @@ const RISKS: readonly Risk[] = [
     applies: ({ clientExposure }) => clientExposure === 'plaintext',
     summary: 'Values and passwords cross the network unencrypted',
     evidence: 'listens for clients on the network, without TLS',
-    remedy: 'Enable TLS for clients, or listen only on a loopback address',
-    guide: 'docs/guides/tls.md',
+    remedy: () => CLIENT_TLS_STEPS,
+    guide: 'docs/reference/certificates.md',
   },
   {
     rule: 'open-peer-port',
     applies: ({ peerExposure }) => ['plaintext', 'tls'].includes(peerExposure),
     summary: 'Anyone who reaches the peer port can act as a member',
     evidence: 'listens for peers on the network, and requires no certificate',
-    remedy:
-      'Enable peer TLS with --peer-trusted-ca-file. Follow the guide, because the stored peer URLs must use https:// too',
-    guide: 'docs/guides/tls.md',
+    remedy: peerTlsSteps,
+    guide: 'docs/reference/certificates.md',
   },
 ];
 
 /** Checks the settings that members report against the production checklist. A trial on loopback gets only advice. */
-export function* checkChecklist({ running, health, hasList }: Cluster): Iterable<Finding> {
+export function* checkChecklist(cluster: Cluster): Iterable<Finding> {
+  const { running, health, hasList } = cluster;
   const where = (applies: Risk['applies'], text: string): readonly string[] => {
     const members = running.filter(({ server: { report } }) => report?.settings && applies(report.settings));
     return members.length === 0 ? [] : [`${labels(members)}: ${text}.`];
@@ -58,7 +63,7 @@ export function* checkChecklist({ running, health, hasList }: Cluster): Iterable
   if (reported.length === 0) return;
   const isTrial = reported.every((each) => each.clientExposure === 'local' && each.peerExposure === 'local');
   for (const { rule, summary, guide, ...risk } of RISKS) {
-    const [evidence, remedy] = [where(risk.applies, risk.evidence), [{ text: risk.remedy }]];
+    const [evidence, remedy] = [where(risk.applies, risk.evidence), risk.remedy(cluster)];
     if (evidence.length > 0) yield { rule, severity: isTrial ? 'advice' : 'warning', summary, evidence, remedy, guide };
   }
 

@@ -69,9 +69,14 @@ export function mergeSteps({ member, exported }: Copy, kept: Target): readonly S
   if (exported === undefined) {
     return [{ text: `Keep the copy of ${member.label}. The guide shows how to list and recover its keys` }];
   }
-  const args = ['kv', 'import', exported, '--skip-existing', '--skip-leased'];
+  return importSteps(exported, member.label, kept);
+}
+
+/** Previews and adds the keys of an exported file that the kept cluster lacks. */
+export function importSteps(file: string, source: string, kept: Target): readonly Step[] {
+  const args = ['kv', 'import', file, '--skip-existing', '--skip-leased'];
   return [
-    ctlStep(`Preview the keys that only ${member.label} has (+), and the values that differ (!)`, kept, [
+    ctlStep(`Preview the keys that only ${source} has (+), and the values that differ (!)`, kept, [
       ...args,
       '--dry-run',
     ]),
@@ -87,10 +92,10 @@ function moveAsideStep(cluster: Cluster, text: string): Step {
   return commandStep(text, { argv: ['mv', 'DATA_DIR', `DATA_DIR.${datedName(cluster, 'old')}`] });
 }
 
-/** Replaces a member by an empty one, which receives the data of `kept`. */
+/** Replaces a member by an empty one, which receives the data of `kept`. One without an id was removed already. */
 export function replaceSteps(
   cluster: Cluster,
-  { id, name, label, peerUrls }: Pick<Member, 'id' | 'name' | 'label' | 'peerUrls'>,
+  { id, name, label, peerUrls }: Pick<Member, 'name' | 'label' | 'peerUrls'> & { readonly id?: string },
   kept: Target,
 ): readonly Step[] {
   const add = ['member', 'add', name || 'NAME', '--learner', `--peer-urls=${peerUrls.join() || 'PEER_URL'}`];
@@ -99,7 +104,7 @@ export function replaceSteps(
       cluster,
       `Stop ${label} so that nothing restarts it, and move its data directory aside if it has one`,
     ),
-    ctlStep('Remove it, if the member list has it', kept, ['member', 'remove', id]),
+    ...(id === undefined ? [] : [ctlStep('Remove it, if the member list has it', kept, ['member', 'remove', id])]),
     ctlStep(`Add ${label} again, and start it with the settings that this prints`, kept, add),
     ctlStep('Promote it when it has caught up', kept, ['member', 'promote', 'NEW_MEMBER_ID']),
   ];

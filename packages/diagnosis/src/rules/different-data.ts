@@ -46,6 +46,8 @@ export function aheadOfLeader(cluster: Cluster): Finding | undefined {
   if (ahead.length === 0) return undefined;
   const rest = running.filter((member) => !member.isLearner && !ahead.includes(member));
   const [majority, others] = rest.length >= health.needed ? [rest, ahead] : [[], members];
+  const cutOff = ahead.filter(({ server }) => !server.hasLeader);
+  const text = `Repair the connections of ${labels(cutOff)} only after a step below has moved the data directory aside. The leader could overwrite that data`;
   return {
     rule: 'ahead-of-leader',
     severity: 'critical',
@@ -55,7 +57,10 @@ export function aheadOfLeader(cluster: Cluster): Finding | undefined {
       ...ahead.map(({ label, earlier }) => `${label} has applied raft index ${earlier!.appliedIndex}.`),
       ...members.map(holdingsOf),
     ],
-    remedy: chooseData(cluster, majority, others, (member) => replaceSteps(cluster, member, leader!.server)),
+    remedy: [
+      ...(cutOff.length > 0 ? [{ text }] : []),
+      ...chooseData(cluster, majority, others, (member) => replaceSteps(cluster, member, leader!.server)),
+    ],
     guide: DIFFERENT_DATA_GUIDE,
   };
 }

@@ -1,7 +1,7 @@
 import type { Cluster, Member } from '../clusters.js';
 import type { EndpointFacts, Facts, Failure } from '../facts.js';
 import type { Finding } from '../finding.js';
-import { snapshotStep } from './data-steps.js';
+import { importSteps, onlyIf, replaceSteps, snapshotStep } from './data-steps.js';
 import { failuresOf, holdingsOf } from './text.js';
 
 const EXPLANATIONS: Readonly<Record<Failure['kind'], readonly [state: string, remedy: string]>> = {
@@ -111,10 +111,15 @@ function membersDropped(cluster: Cluster, member: Member, dropped: readonly Endp
     ],
     remedy: [
       snapshotStep(cluster, server, `Stop the clients, delete no data directory, and save a snapshot of ${label}`),
-      { text: "If another member's data still exists, copy the missing keys from it, as the guide describes" },
+      ...onlyIf("another member's data still exists", [
+        { text: 'Keep that member stopped, and export its keys to rescued.json, as the guide describes' },
+        ...importSteps('rescued.json', 'that member', server),
+        { text: 'Keys marked ! were not imported. Use `put` for those whose value in the file is right' },
+      ]),
       {
-        text: `Restart ${label} without that setting. Then move the data directories of the others aside, and add them again`,
+        text: `Remove the setting from ${label}, and restart it. Then take the next steps for one removed server at a time`,
       },
+      ...replaceSteps(cluster, { name: '', label: 'that server', peerUrls: [] }, server),
     ],
     guide: 'docs/guides/lose-the-quorum.md#if-you-forced-the-wrong-member',
   };

@@ -11,7 +11,8 @@ const MIN_SLOW_OPERATIONS = 20;
 const MIN_RECENT_OPERATIONS = 5;
 /** A start or a short CPU shortage delays more operations slightly than severely. */
 const MIN_DELAYED_OPERATIONS = 100;
-const NEAR_LIMIT = 0.9;
+/** As in the alert. A member keeps 150 descriptors from its clients, so they cannot take 90 % of a limit of 1,024. */
+const NEAR_LIMIT = 0.8;
 /** A member refuses new keys when its estimate reaches 90 % of the budget. */
 const NEAR_MEMORY_BUDGET = 0.8;
 

@@ -2,6 +2,7 @@ import type { Cluster } from '../clusters.js';
 import { ctlStep } from '../command.js';
 import type { PrefixQuota, ServerFacts } from '../facts.js';
 import type { Finding } from '../finding.js';
+import { snapshotStep } from './data-steps.js';
 import { bestServer, sizeText } from './text.js';
 
 /** The share of a limit at which the alert fires too. */
@@ -19,9 +20,12 @@ export function* checkPrefixQuotas(cluster: Cluster): Iterable<Finding> {
       severity: 'warning',
       summary: `Prefix quotas do not limit the writes that clients send to ${notEnforcedBy.join(', ')}.`,
       evidence: [`Prefixes with a quota: ${quotas.length}.`, 'etcd and Kontiki up to 0.2.0 do not enforce them.'],
-      remedy: notEnforcedBy.map((name) => ({
-        text: `Stop ${name}, and start this release of Kontiki with its flags and its data`,
-      })),
+      remedy: [
+        snapshotStep(cluster, server),
+        ...notEnforcedBy.map((name) => ({
+          text: `When all members are healthy, stop ${name}, and start this release of Kontiki with its flags and its data`,
+        })),
+      ],
       guide: `${GUIDE}#etcd-and-earlier-releases`,
     };
   }

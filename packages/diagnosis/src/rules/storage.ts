@@ -44,6 +44,8 @@ export function* checkStorage(cluster: Cluster): Iterable<Finding> {
   });
   const isNotable = (bytes: number): boolean => bytes > NOTABLE_BYTES || (quotaBytes > 0 && bytes > quotaBytes / 4);
   const hasLongHistory = sizes ? isNotable(sizes.historyBytes) : revision - (keys ?? revision) > LONG_HISTORY_REVISIONS;
+  // The first automatic compaction comes only after the retention time.
+  const willCompact = running.every((each) => each.server.report?.settings?.autoCompaction);
   const { content, steps } = makeRoom(cluster, fullest);
   if (alarms.length > 0) {
     // The command also ends CORRUPT, which must stay until the data is repaired.
@@ -68,7 +70,7 @@ export function* checkStorage(cluster: Cluster): Iterable<Finding> {
   } else if (usedBytes < sizeBytes / 2 && isNotable(sizeBytes)) {
     const summary = 'Most of the database is unused space that is not defragmented';
     yield finding('fragmented', 'advice', summary, [snapshotStep(cluster, server), defragmentStep(cluster)]);
-  } else if (compacted === 0 && hasLongHistory) {
+  } else if (compacted === 0 && hasLongHistory && !willCompact) {
     yield finding('uncompacted', 'advice', 'The history has never been compacted, and will fill the quota', [PREVENT]);
   }
   if (running.some((each) => differ(each.server.quotaBytes, fullest.quotaBytes))) {

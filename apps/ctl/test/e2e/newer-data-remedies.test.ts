@@ -1,0 +1,108 @@
+/** Doctor's remedies for a member that has newer data than the working cluster. */
+import { cpSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import { freePorts, Links, PeerProxy } from '@kontiki-tools/harness';
+import { expect, it, onTestFinished } from 'vitest';
+import { RemedyRig } from '../remedy-rig.js';
+
+const MAJORITY = ['m1', 'm2'];
+const ALL = [...MAJORITY, 'm3'];
+
+/** Starts all members behind proxies. */
+async function startWithLinks(rig: RemedyRig): Promise<Links> {
+  const [links, names] = [new Links(), new Map<string, string>()];
+  for (const name of ALL) {
+    const [port, targetPort] = [rig.member(name).peerPort, (await freePorts(1))[0]!];
+    const proxy = await PeerProxy.listen({ port, targetPort, name, links, nameOf: (id) => names.get(id) });
+    onTestFinished(() => proxy.close());
+    rig.configure(name, { kind: 'kontiki', flags: [`--listen-peer-urls=http://127.0.0.1:${targetPort}`] });
+  }
+  rig.plan(...ALL);
+  await rig.start(ALL);
+  for (const [, id, name] of (await rig.ctl('m1', 'member', 'list')).matchAll(/^(\w+), \w+, (\w+)/gm))
+    names.set(id!, name!);
+  return links;
+}
+
+async function expectKeys(rig: RemedyRig, names: readonly string[], keys: Record<string, string>): Promise<void> {
+  for (const name of names) {
+    await rig.member(name).ready();
+    expect((await rig.ctl(name, 'get', '', '--prefix')).trim().split('\n')).toEqual(Object.entries(keys).flat());
+    expect((await rig.ctl(name, 'member', 'list')).match(/\w+$/gm)).toEqual(names.map(() => 'false'));
+  }
+}
+
+it('the remedy keeps the writes of both sides if a majority runs on old copies', async () => {
+  await using rig = await RemedyRig.create();
+  const links = await startWithLinks(rig);
+  const directories = MAJORITY.map((name) => rig.member(name).dataDirectory);
+  const killMajority = (): Promise<unknown> => Promise.all(MAJORITY.map((name) => rig.member(name).kill()));
+  await rig.ctl('m1', 'put', 'config', 'old');
+  await killMajority();
+  for (const directory of directories) cpSync(directory, `${directory}.copy`, { recursive: true });
+  await rig.start(MAJORITY);
+  await rig.member('m3').ready();
+  for (let i = 1; i <= 50; i++) await rig.ctl('m3', 'put', 'config', `new${i}`);
+  await killMajority();
+  for (const directory of directories) {
+    rmSync(directory, { recursive: true });
+    renameSync(`${directory}.copy`, directory);
+  }
+  // If it were connected, m3 would notice the difference, and stop.
+  for (const name of MAJORITY) links.setBoth(name, 'm3', { refuse: true });
+  await rig.start(MAJORITY);
+  await rig.ctl('m1', 'put', 'later', '1');
+
+  const finding = await rig.finding('ahead-of-leader');
+  expect(finding.remedy[0]!.text).toMatch(/connections of m3 only after .* aside/);
+  await rig.follow(finding, {
+    conditions: /keep the data of m3/,
+    async beforeStep(text) {
+      if (/start all members/.test(text)) links.heal();
+    },
+  });
+  await expectKeys(rig, ALL, { config: 'new50', later: '1' });
+});
+
+/** Runs the commands of the guide, which calls the other member m1. */
+async function exportByGuide(rig: RemedyRig, guide: string, name: string): Promise<void> {
+  const page = readFileSync(new URL(`../../../../${guide.split('#')[0]}`, import.meta.url), 'utf8');
+  const blocks = [...page.matchAll(/```sh\n(.*?)```/gs)].map(([, block]) => block!);
+  const [client, peer] = await freePorts(2);
+  const script = blocks
+    .filter((block) => block.includes('rescued.data'))
+    .join('')
+    .replace(/61379|61380/g, (port) => String(port === '61379' ? client : peer))
+    .replaceAll('m1.data', rig.member(name).dataDirectory);
+  await rig.shell(`stop_member() { :; }\n${script}`);
+}
+
+it('the remedy recovers the missing keys, and overwrites none, if the wrong member was forced', async () => {
+  await using rig = await RemedyRig.create();
+  rig.plan(...ALL);
+  await rig.start(ALL);
+  await rig.ctl('m1', 'put', 'config', 'old');
+  await rig.member('m1').stop();
+  await rig.member('m2').ready();
+  await rig.ctl('m2', 'put', 'missed', '1');
+  await rig.start(['m1'], '--force-new-cluster');
+  await rig.ctl('m1', 'put', 'config', 'forced');
+  await expect.poll(() => rig.running).toEqual(['m1']);
+
+  const finding = await rig.finding('members-dropped', `--endpoints=${rig.member('m2').clientUrl}`);
+  const previews: unknown[] = [];
+  await rig.follow(finding, {
+    conditions: /data still exists/,
+    subject: 'm2',
+    review: (preview) => previews.push(preview.match(/^[+!~] .*/gm)),
+    async beforeStep(text) {
+      if (/as the guide describes/.test(text)) await exportByGuide(rig, finding.guide!, 'm2');
+    },
+  });
+  expect(previews).toEqual([['! config', '+ missed']]);
+  await expectKeys(rig, MAJORITY, { config: 'forced', missed: '1' });
+
+  // The endpoint of m3 fails in the same way, but no member is forced any more.
+  const findings = await rig.findings(['endpoint-stale'], `--endpoints=${rig.member('m3').clientUrl}`);
+  expect([...findings.keys()].join()).not.toMatch(/members-dropped|force-new-cluster/);
+  expect(findings.get('endpoint-stale')!.remedy[0]!.text).toMatch(/^Keep its data/);
+});

@@ -1,0 +1,134 @@
+/** Members start with many bad settings, and get those that doctor prints. */
+import { writeFileSync } from 'node:fs';
+import { networkInterfaces } from 'node:os';
+import type { Diagnosis, Finding } from '@kontiki/diagnosis';
+import { Authority, freePorts } from '@kontiki-tools/harness';
+import { expect, it, vi } from 'vitest';
+import { runInProcess } from '../in-process.js';
+import { PATIENCE, RemedyRig } from '../remedy-rig.js';
+
+const ALL = ['m1', 'm2', 'm3'];
+/** A member takes this form of 127.0.0.1 for a network address, although no other machine can reach it. */
+const EXPOSED = '[::ffff:127.0.0.1]';
+const HAS_IPV6 = Object.values(networkInterfaces()).some((all) => all?.some(({ family }) => family === 'IPv6'));
+
+const textOf = ({ remedy }: Finding): string => remedy.map(({ text }) => text).join('\n');
+const flagsIn = (text: string): readonly string[] => text.match(/--[\w-]+=\w+/g) ?? [];
+
+/** Writes the files that the remedies name into the working directories of the members. @returns the CA's path */
+async function issueCertificates(rig: RemedyRig): Promise<string> {
+  const authority = await Authority.create('test');
+  for (const name of ALL) {
+    const { cert, key } = await authority.issue({ commonName: name, addresses: ['127.0.0.1'] });
+    for (const [file, content] of Object.entries({ CERT_FILE: cert, KEY_FILE: key, CA_FILE: authority.certificate }))
+      writeFileSync(`${rig.member(name).directory}/${file}`, content, { mode: 0o600 });
+  }
+  return `${rig.member('m1').directory}/CA_FILE`;
+}
+
+/** Adds the flags that a step prints, and changes the scheme of those that it names. */
+function applyStep(text: string, flags: readonly string[]): readonly string[] {
+  const secured: readonly string[] = /https:\/\/ in (.*)/.exec(text)?.[1]?.match(/--[\w-]+/g) ?? [];
+  const kept = flags.filter((flag) => !text.includes(`without ${flag}`));
+  return [
+    ...kept.map((flag) => (secured.includes(flag.split('=')[0]!) ? flag.replace('http:', 'https:') : flag)),
+    ...flagsIn(text),
+  ];
+}
+
+it('the advice on durability, quotas, compaction and addresses ends its findings, and keeps the history', async () => {
+  await using rig = await RemedyRig.create();
+  rig.plan(...ALL);
+  const quota = '--quota-backend-bytes=8000000';
+  rig.member('m1').launch(['--unsafe-no-fsync', '--quota-backend-bytes=7000000']);
+  rig.member('m2').launch([`--advertise-client-urls=http://127.0.0.1:${await freePorts(1)}`, quota]);
+  await rig.start(['m3'], '--heartbeat-interval=150', quota);
+  await rig.ctl('m3', 'put', 'config', 'first');
+  for (let i = 0; i < 25; i++) await rig.ctl('m3', 'put', 'config', 'x'.repeat(100_000));
+  await rig.ctl('m3', 'put', 'config', 'last');
+
+  const rules = ['unsafe-no-fsync', 'quotas-differ', 'uncompacted', 'client-url-mismatch', 'production-checklist'];
+  const findings = await rig.findings(rules);
+  const checklist = findings.get('production-checklist')!;
+  expect(checklist.evidence.join()).toMatch(/--emergency-compaction-retention.*--heartbeat-interval/);
+  const flags = [quota, '--emergency-compaction-retention=10000'];
+  for (const name of ALL) {
+    await rig.member(name).stop();
+    await rig.start([name], ...flags, ...flagsIn(textOf(findings.get('uncompacted')!)));
+  }
+
+  const left = await rig.findings([]);
+  expect(rules.filter((rule) => left.has(rule))).toEqual(['production-checklist']);
+  expect(left.get('production-checklist')!.evidence).toEqual([expect.stringContaining('authentication is disabled')]);
+  for (const name of ALL) {
+    expect(await rig.ctl(name, 'get', 'config')).toBe('config\nlast\n');
+    expect(await rig.ctl(name, 'get', 'config', '--rev=2')).toBe('config\nfirst\n');
+  }
+});
+
+it.skipIf(!HAS_IPV6).for(['http', 'https'])('the remedy closes open %s peer ports', async (scheme) => {
+  await using rig = await RemedyRig.create();
+  await issueCertificates(rig);
+  const flagsOf = new Map<string, readonly string[]>();
+  for (const name of ALL) {
+    const { peerPort } = rig.member(name);
+    flagsOf.set(name, [
+      `--listen-peer-urls=${scheme}://${EXPOSED}:${peerPort}`,
+      `--initial-advertise-peer-urls=${scheme}://127.0.0.1:${peerPort}`,
+      `--initial-cluster=${rig.plan(...ALL).replaceAll('http', scheme)}`,
+      ...(scheme === 'https' ? ['--peer-auto-tls'] : []),
+    ]);
+  }
+  let writes = 0;
+  const restart = async (names: readonly string[]): Promise<void> => {
+    await Promise.all(names.map((name) => rig.member(name).stop()));
+    await Promise.all(names.map((name) => rig.start([name], ...flagsOf.get(name)!)));
+    for (const name of ALL) await rig.member(name).ready();
+    await rig.ctl(names[0]!, 'put', `key${writes++}`, 'kept');
+  };
+  await restart(ALL);
+
+  await rig.follow(await rig.finding('open-peer-port'), {
+    async beforeStep(text) {
+      if (!text.startsWith('Restart')) return;
+      const names = text.match(/\bm\d\b/) ?? ALL;
+      for (const name of names) flagsOf.set(name, applyStep(text, flagsOf.get(name)!));
+      for (const group of text.includes('together') ? [names] : names.map((name) => [name])) await restart(group);
+    },
+  });
+  await expect.poll(async () => [...(await rig.findings([])).keys()].join(), PATIENCE).not.toContain('peer');
+  for (const name of ALL) expect((await rig.ctl(name, 'get', 'key', '--prefix')).match(/kept/g)).toHaveLength(writes);
+});
+
+it.skipIf(!HAS_IPV6)('the remedies close an open client port', async () => {
+  await using rig = await RemedyRig.create();
+  const [member, caFile] = [rig.member('m1'), await issueCertificates(rig)];
+  const flags = [
+    `--listen-client-urls=http://${EXPOSED}:${member.clientPort}`,
+    `--advertise-client-urls=${member.clientUrl}`,
+    '--bcrypt-cost=4',
+  ];
+  rig.plan('m1');
+  await rig.start(['m1'], ...flags);
+  await rig.ctl('m1', 'put', 'config', 'kept');
+
+  const findings = await rig.findings(['open-access', 'plaintext-clients']);
+  for (const line of [
+    ...['user add root:pw', 'user add app:pw', 'role add app', 'role grant-permission app read config'],
+    ...['user grant-role app app', 'auth enable'],
+  ])
+    await rig.ctl('m1', ...line.split(' '));
+  await member.stop();
+  member.launch(applyStep(textOf(findings.get('plaintext-clients')!), flags));
+
+  const secure = [`--endpoints=https://${member.endpoint}`, `--cacert=${caFile}`, '--command-timeout=30s'];
+  const read = (...login: string[]) => runInProcess([...secure, ...login, 'get', 'config']);
+  await expect.poll(() => read('--user=app:pw'), PATIENCE).toMatchObject({ stdout: 'config\nkept\n' });
+  expect((await read()).code).toBe(1);
+  await vi.waitFor(async () => {
+    const { stdout } = await runInProcess([...secure, '--user=root:pw', 'doctor', '-w', 'json']);
+    const rules = (JSON.parse(stdout) as Diagnosis).findings.map(({ rule }) => rule);
+    expect(rules).toContain('production-checklist');
+    expect(rules.join()).not.toMatch(/open-access|plaintext-clients|mismatch/);
+  }, PATIENCE);
+});
