@@ -93,6 +93,11 @@ export class Prometheus {
     return (answer?.data.groups ?? []).flatMap(({ rules }) => rules);
   }
 
+  /** Replaces a file that Prometheus watches, such as a list of targets. */
+  write(name: string, content: string): void {
+    writeFileSync(join(this.#directory, name), content);
+  }
+
   async dispose(): Promise<void> {
     const exited = new Promise((resolve) => this.#child.once('exit', resolve));
     if (this.#child.exitCode === null && this.#child.kill('SIGTERM')) await exited;

@@ -38,7 +38,7 @@ groups:
         annotations:
           summary: Prometheus finds no member of cluster {{ $labels.cluster }}
           description: All pods are Pending or deleted. If the cluster was removed on purpose, silence this alert for a day.
-          guide: docs/guides/deploy.md#missing-pods
+          guide: docs/guides/monitoring.md#missing-members
       - alert: KontikiMemberAbsent
         # A member counts itself among its known peers.
         expr: |
@@ -49,7 +49,7 @@ groups:
         annotations:
           summary: Prometheus does not find {{ $value }} of the members of cluster {{ $labels.cluster }}
           description: Their pods are Pending or deleted, or they are missing from the list of targets.
-          guide: docs/guides/deploy.md#missing-pods
+          guide: docs/guides/monitoring.md#missing-members
       - alert: KontikiNoQuorum
         expr: sum by (cluster) (up{job="kontiki"}) <= count by (cluster) (up{job="kontiki"}) / 2
         for: 1m
@@ -128,7 +128,7 @@ groups:
         annotations:
           summary: The database of {{ $labels.instance }} has {{ $value | humanizePercentage }} of its quota
           description: At 100 % writes are rejected in the whole cluster.
-          guide: docs/guides/disk-full.md
+          guide: docs/guides/monitoring.md#the-quota-will-be-reached
       - alert: KontikiQuotaUsedTomorrow
         expr: |
           predict_linear(etcd_mvcc_db_total_size_in_use_in_bytes{job="kontiki"}[6h], 86400)
@@ -138,7 +138,7 @@ groups:
         annotations:
           summary: The data of {{ $labels.instance }} will exceed its quota within a day
           description: The data itself grows, so defragmentation does not help. Compact, delete keys or raise the quota.
-          guide: docs/guides/disk-full.md
+          guide: docs/guides/monitoring.md#the-quota-will-be-reached
       - alert: KontikiPrefixQuotaNearlyFull
         expr: max by (cluster) (kontiki_prefix_quota_highest_usage_ratio{job="kontiki"}) >= 0.8
         for: 5m
