@@ -110,8 +110,12 @@ export class RemedyRig implements AsyncDisposable {
 
   /** Like {@link finding}, for several rules. @returns the first finding of each reported rule, in the printed order */
   findings(rules: readonly string[], ...flags: readonly string[]): Promise<ReadonlyMap<string, Finding>> {
+    let seconds = 0;
     return vi.waitFor(async () => {
-      const { stdout } = await runInProcess(['doctor', '-w', 'json', `--endpoints=${this.#endpoints}`, ...flags]);
+      // The first attempt has doctor's default time, which is too short on an overloaded machine.
+      seconds += 6;
+      const options = [`--endpoints=${this.#endpoints}`, `--command-timeout=${seconds}s`, ...flags];
+      const { stdout } = await runInProcess(['doctor', '-w', 'json', ...options]);
       const { findings, members, unchecked } = JSON.parse(stdout) as Diagnosis;
       expect(
         members.filter(({ version }) => version !== ''),
