@@ -112,7 +112,7 @@ function membersDropped(cluster: Cluster, member: Member, dropped: readonly Endp
     remedy: [
       snapshotStep(cluster, server, `Stop the clients, delete no data directory, and save a snapshot of ${label}`),
       ...onlyIf("another member's data still exists", [
-        { text: 'Keep that member stopped, and export its keys to rescued.json, as the guide describes' },
+        { text: 'To copy the missing keys, keep it stopped, and export it to rescued.json as the guide describes' },
         ...importSteps('rescued.json', 'that member', server),
         { text: 'Keys marked ! were not imported. Use `put` for those whose value in the file is right' },
       ]),
