@@ -1,0 +1,50 @@
+/** Messages, findings of `doctor` and alert rules name pages of the manual, and stay installed after those change. */
+import { execFileSync } from 'node:child_process';
+import { repositoryRoot } from '@kontiki-tools/harness';
+import { expect, it } from 'vitest';
+import { anchorsOf } from '../src/markdown.js';
+import { readRepositoryPages } from '../src/repository-pages.js';
+
+const PRINTED_BY_0_2_0: readonly string[] = [
+  'docs/guides/back-up-and-restore.md#know-when-it-stops',
+  'docs/guides/change-addresses.md',
+  'docs/guides/damaged-member.md',
+  'docs/guides/deploy.md',
+  'docs/guides/deploy.md#missing-pods',
+  'docs/guides/disk-full.md',
+  'docs/guides/expired-certificates.md',
+  'docs/guides/lose-a-member.md',
+  'docs/guides/lose-the-quorum.md',
+  'docs/guides/lose-the-quorum.md#if-you-forced-the-wrong-member',
+  'docs/guides/monitoring.md',
+  'docs/guides/monitoring.md#a-member-in-trouble',
+  'docs/guides/monitoring.md#no-leader-no-connection',
+  'docs/guides/monitoring.md#slow-or-unstable',
+  'docs/guides/move-out-to-etcd.md',
+  'docs/guides/recover-with-helm.md',
+  'docs/guides/tls.md#renew-certificates',
+  'docs/guides/upgrade.md',
+  'docs/reference/certificates.md',
+  'docs/reference/kontikictl.md',
+  'docs/reference/metrics.md',
+  'docs/reference/overload.md',
+  'docs/reference/overload.md#memory',
+];
+
+const anchors = new Map(readRepositoryPages(repositoryRoot).map(({ file, markdown }) => [file, anchorsOf(markdown)]));
+
+function isDead(link: string): boolean {
+  const [file, anchor] = link.split('#');
+  return anchor === undefined ? !anchors.has(file!) : !anchors.get(file!)?.has(anchor);
+}
+
+it('the pages and headings that 0.2.0 prints still exist', () => {
+  expect(PRINTED_BY_0_2_0.filter(isDead)).toEqual([]);
+});
+
+it('the pages and headings that the programs, alert rules and deployments name exist', () => {
+  const link = 'docs/((guides|reference)/[a-z0-9.-]+|troubleshooting|production-checklist)\\.md(#[a-z0-9-]+)?';
+  const args = ['grep', '-ohE', link, '--', 'apps/*/src/*', 'packages/*/src/*', 'ops', 'deploy', ':!*.test.*'];
+  const links = execFileSync('git', args, { cwd: repositoryRoot, encoding: 'utf8' }).trim().split('\n');
+  expect(links.filter(isDead)).toEqual([]);
+});
