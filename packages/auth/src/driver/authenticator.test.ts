@@ -133,3 +133,14 @@ describe('concurrent logins with the same credentials', () => {
     expect(await outcomes(attempts)).toEqual(['TRY_LATER', 'ann']);
   });
 });
+
+it.each([
+  ['ann', undefined],
+  [null, 'ann!'],
+  ['ann', ['ann!']],
+])('rejects the credentials %j and %j, and accepts the next login from that address', async (user, password) => {
+  const { authenticator } = await setup();
+  const error = await authenticator.authenticate(user as never, password as never, 'a').catch((each: unknown) => each);
+  expect(await authenticator.authenticate('ann', 'ann!', 'a')).toMatchObject({ user: 'ann' });
+  expect(error).toEqual(FAILED);
+});

@@ -59,6 +59,11 @@ export class Authenticator {
    * @throws AuthError NOT_ENABLED, AUTHENTICATION_FAILED, TRY_LATER
    */
   async authenticate(user: string, password: string, address: string, isAbandoned?: () => boolean): Promise<Identity> {
+    // They often come straight from a form or from JSON.
+    if (typeof user !== 'string' || typeof password !== 'string') {
+      throw new AuthError('AUTHENTICATION_FAILED', 'the user and the password must be strings');
+    }
+    const key = user.length + password.length <= MAX_SHARED_LENGTH ? JSON.stringify([user, password]) : '';
     const { maxWaiting = 1000 } = this.#options;
     const queue = this.#queues.get(address) ?? { last: Promise.resolve(), length: 0 };
     if (queue.length > maxWaiting) throw new AuthError('TRY_LATER', `too many pending attempts from ${address}`);
@@ -67,7 +72,6 @@ export class Authenticator {
     queue.last = finished.promise;
     queue.length++;
     this.#queues.set(address, queue);
-    const key = user.length + password.length <= MAX_SHARED_LENGTH ? JSON.stringify([user, password]) : '';
     const check = this.#checks.get(key) ?? {};
     if (key !== '') this.#checks.set(key, check);
     try {
