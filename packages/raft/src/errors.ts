@@ -1,4 +1,4 @@
-/** The README explains each code. */
+/** The page `docs/errors.md` of this package explains each code. */
 export type RaftErrorCode =
   | 'NO_LEADER'
   | 'LEADER_CHANGED'

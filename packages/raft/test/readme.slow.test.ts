@@ -8,9 +8,9 @@ import ts from 'typescript';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { RaftErrorCode } from '../src/index.js';
 
-const readme = readFileSync(new URL('../README.md', import.meta.url), 'utf8');
+const readPage = (name: string): string => readFileSync(new URL(`../docs/${name}.md`, import.meta.url), 'utf8');
 
-describe('the README', () => {
+describe('the documentation', () => {
   it('has a line for every error code', () => {
     const codes: Record<RaftErrorCode, true> = {
       NO_LEADER: true,
@@ -35,24 +35,20 @@ describe('the README', () => {
       CLUSTER_MISMATCH: true,
       UNSAFE_CHANGE: true,
     };
-    for (const each of Object.keys(codes)) expect(readme).toMatch(new RegExp(`\\n\\| \`${each}\` +\\|`));
+    for (const each of Object.keys(codes)) expect(readPage('errors')).toMatch(new RegExp(`\\n\\| \`${each}\` +\\|`));
   });
 
-  it.each(['The driver', 'A replicated `level` database'])(
-    'has an example "%s" that prints what it says',
-    async (title) => {
-      const section = readme.slice(readme.indexOf(`## ${title}`));
-      const [, printed, output] = /```ts\n([\s\S]*?)```\n\n```text\n([\s\S]*?)```/.exec(section)!;
-      const ports = await freePorts(3);
-      const folder = mkdtempSync(join(tmpdir(), 'raft-readme-'));
-      const code = printed!.replaceAll('data/', `${folder}/`).replace(/710([123])/g, (_, id) => String(ports[id - 1]));
-      const { ES2022: target } = ts.ScriptTarget;
-      const script = ts.transpile(code, { target, module: ts.ModuleKind.ES2022 });
-      const args = ['--conditions=@kontiki/source', '--import=tsx', '--input-type=module', '--eval', script];
-      const cwd = fileURLToPath(new URL('..', import.meta.url));
-      onTestFinished(() => rmSync(folder, { recursive: true }));
-      const env = { ...process.env, FORCE_COLOR: '0' };
-      expect(execFileSync(process.execPath, args, { cwd, env, encoding: 'utf8' })).toBe(output);
-    },
-  );
+  it.each(['driver', 'level'])('has an example "%s" that prints what it says', async (page) => {
+    const [, printed, output] = /```ts\n([\s\S]*?)```\n\n```text\n([\s\S]*?)```/.exec(readPage(page))!;
+    const ports = await freePorts(3);
+    const folder = mkdtempSync(join(tmpdir(), 'raft-readme-'));
+    const code = printed!.replaceAll('data/', `${folder}/`).replace(/710([123])/g, (_, id) => String(ports[id - 1]));
+    const { ES2022: target } = ts.ScriptTarget;
+    const script = ts.transpile(code, { target, module: ts.ModuleKind.ES2022 });
+    const args = ['--conditions=@kontiki/source', '--import=tsx', '--input-type=module', '--eval', script];
+    const cwd = fileURLToPath(new URL('..', import.meta.url));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const env = { ...process.env, FORCE_COLOR: '0' };
+    expect(execFileSync(process.execPath, args, { cwd, env, encoding: 'utf8' })).toBe(output);
+  });
 });

@@ -1,16 +1,24 @@
 import { AbstractIterator } from 'abstract-level';
 import type { CheckedCursor } from '../level/checked-cursor.js';
-import { bufferOf } from '../level/encodings.js';
+import { bufferOf, iteratorAborted } from '../level/encodings.js';
+import type { CallOptions } from '../node/options.js';
 
 /** Adapts a cursor to `AbstractIterator`, which applies limit, signal and encodings. */
 export class ReplicatedIterator extends AbstractIterator<object, Buffer, Buffer> {
   readonly #opened: Promise<CheckedCursor>;
+  readonly #check: () => void;
   /** Of a seek that the cursor has not made yet. */
   #target: Buffer | undefined;
 
-  constructor(db: object, options: object, opened: Promise<CheckedCursor>) {
+  /** @param check  throws if the database may no longer be read */
+  constructor(db: object, options: CallOptions, opened: Promise<CheckedCursor>, check: () => void) {
     super(db, options);
-    this.#opened = opened;
+    this.#check = check;
+    this.#opened = opened.catch((error: unknown) => {
+      throw options.signal?.aborted ? iteratorAborted() : error;
+    });
+    // The first read gets the error.
+    this.#opened.catch(() => {});
   }
 
   async _next(): Promise<Buffer[] | undefined> {
@@ -19,6 +27,7 @@ export class ReplicatedIterator extends AbstractIterator<object, Buffer, Buffer>
 
   async _nextv(size: number): Promise<Buffer[][]> {
     const cursor = await this.#opened;
+    this.#check();
     if (this.#target !== undefined) cursor.seek(this.#target);
     this.#target = undefined;
     return (await cursor.nextv(size)).map((entry) => entry.map(bufferOf));

@@ -1,25 +1,41 @@
+import { warnOnce } from '@kontiki/std';
 import {
   type AbstractBatchOperation,
   type AbstractDatabaseOptions,
   AbstractLevel,
+  type AbstractOpenOptions,
   type AbstractResource,
 } from 'abstract-level';
-import { RaftError } from '../errors.js';
 import type { ByteRange } from '../level/checked-cursor.js';
 import type { CheckedStore } from '../level/checked-store.js';
 import { bufferOf, type Condition, levelError, requirementOf } from '../level/encodings.js';
-import { checkStore, type LevelMember, type RaftLevelOptions, startLevelMember } from '../level/level-member.js';
-import { CHUNK_ENTRIES } from '../level/store-layout.js';
+import type { ExclusiveLock } from '../level/exclusive-lock.js';
+import {
+  checkStore,
+  type LevelMember,
+  type RaftLevelOptions,
+  startLevelMember,
+  type WithInlineStore,
+} from '../level/level-member.js';
+import { ignoreUnknownResult, type LevelSession } from '../level/level-session.js';
+import type { ChangeListener } from '../level/level-state-machine.js';
 import { encodeWrite, type Pair, type Requirement } from '../level/write.js';
 import { OPTION_NAMES } from '../node/check-options.js';
 import type { CallOptions } from '../node/options.js';
 import type { RaftNode } from '../node/raft-node.js';
+import { abortDeferredCalls } from './abort-deferred-calls.js';
 import { ReplicatedIterator } from './replicated-iterator.js';
 
 /** The encodings default to those of the store. */
 export interface ReplicatedLevelOptions<K, V>
   extends RaftLevelOptions<K, V>,
-    Pick<AbstractDatabaseOptions<K, V>, 'keyEncoding' | 'valueEncoding'> {}
+    Pick<AbstractDatabaseOptions<K, V>, 'keyEncoding' | 'valueEncoding'> {
+  /**
+   * Lets only one instance in the cluster be open, as LevelDB's lock does. On the others, `open` waits until they take
+   * over. Set it on all members. Default false.
+   */
+  readonly exclusive?: boolean;
+}
 
 /** An operation of a `change` event. It is not decoded, and its key includes the prefix of its sublevel. */
 export type ReplicatedChange =
@@ -43,35 +59,79 @@ const MANIFEST = {
   // These cannot wait for the leader.
   explicitSnapshots: false,
   getSync: false,
-  events: { change: true, restore: true },
+  events: { change: true, restore: true, standby: true, deposed: true },
 } as const;
 
+const MEMBER_OPTIONS: readonly string[] = [...OPTION_NAMES, 'store', 'exclusive', 'localReads'];
+
+interface Events {
+  /** A write of any member was applied here. */
+  change: (operations: ReplicatedChange[]) => void;
+  /** The member has received a snapshot instead of changes. */
+  restore: () => void;
+  /** The member of an exclusive instance has started, so `node` can be used. */
+  standby: () => void;
+  /** An exclusive instance has lost its role for good. Its calls reject with this error. */
+  deposed: (error: Error) => void;
+}
+
+// biome-ignore lint/suspicious/noExplicitAny: as in EventEmitter
+type AnyListener = (...args: any[]) => void;
+
+// biome-ignore lint/correctness/noUnusedVariables: it must have the parameters of the class
+export interface ReplicatedLevel<K = string, V = string> {
+  on<Name extends keyof Events>(event: Name, listener: Events[Name]): this;
+  on(event: string | symbol, listener: AnyListener): this;
+  once<Name extends keyof Events>(event: Name, listener: Events[Name]): this;
+  once(event: string | symbol, listener: AnyListener): this;
+  addListener<Name extends keyof Events>(event: Name, listener: Events[Name]): this;
+  addListener(event: string | symbol, listener: AnyListener): this;
+  prependListener<Name extends keyof Events>(event: Name, listener: Events[Name]): this;
+  prependListener(event: string | symbol, listener: AnyListener): this;
+  prependOnceListener<Name extends keyof Events>(event: Name, listener: Events[Name]): this;
+  prependOnceListener(event: string | symbol, listener: AnyListener): this;
+}
+
 /**
- * An `abstract-level` database that is a member of a cluster. Each call may be made on any member, and all but `clear`
- * are linearizable. Writes reject like `RaftNode.propose`, reads like `RaftNode.read`.
+ * An `abstract-level` database that is a member of a cluster. Programs that were written for LevelDB need the option
+ * `exclusive`. Without it, each call may be made on any member.
+ *
+ * Writes apply in the order of their calls. All calls but `clear` and local reads are linearizable. Writes reject like
+ * `RaftNode.propose`, reads like `RaftNode.read`.
  *
  * Every member emits `change` with the {@link ReplicatedChange}s of each write, in the order of the log, and `restore` if
  * it has received a snapshot instead.
  */
+// biome-ignore lint/suspicious/noUnsafeDeclarationMerging: the interface only adds overloads to inherited methods
 export class ReplicatedLevel<K = string, V = string> extends AbstractLevel<string | Buffer | Uint8Array, K, V> {
-  readonly #options: RaftLevelOptions<K, V>;
-  readonly #calls: Set<Promise<void>> = new Set();
+  readonly #options: ReplicatedLevelOptions<K, V>;
   #member: LevelMember | undefined;
-  /** Resolves when all reads so far have chosen their state. Later writes wait, so that those reads do not see them. */
-  #reads: Promise<void> = Promise.resolve();
+  /** Whether `#member` runs, and this instance has to close it. */
+  #ownsMember = false;
+  /** The last close of the member, by this instance or by the one that it replaces. */
+  #memberClosed: Promise<void> | undefined;
+  #session: LevelSession | undefined;
+  #deposed: Error | undefined;
+  #isReplaced = false;
+  #pendingCloses = 0;
+  #pendingCalls = 0;
+  #onIdle: (() => void) | undefined;
 
+  constructor(options: WithInlineStore<ReplicatedLevelOptions<K, V>, K, V>);
+  constructor(options: ReplicatedLevelOptions<K, V>);
   constructor(options: ReplicatedLevelOptions<K, V>) {
     const store = checkStore(options);
-    const { keyEncoding = store.keyEncoding(), valueEncoding = store.valueEncoding(), ...memberOptions } = options;
+    const { keyEncoding = store.keyEncoding(), valueEncoding = store.valueEncoding() } = options;
     // `AbstractLevel` passes them to the hook `postopen`.
-    const others = Object.entries(options).filter(([name]) => name !== 'store' && !OPTION_NAMES.includes(name));
+    const others = Object.entries(options).filter(([name]) => !MEMBER_OPTIONS.includes(name));
     super(
       { ...MANIFEST, permanence: store.supports.permanence },
       { ...Object.fromEntries(others), keyEncoding, valueEncoding },
     );
-    this.#options = memberOptions;
+    this.#options = { ...options };
+    if (options.exclusive) abortDeferredCalls(this);
     // `_close` is not called for a database that is closed before it begins to open.
-    const resource = { close: () => store.close() } as AbstractResource;
+    const resource = { close: () => this.#closeMember().then(() => store.close()) } as AbstractResource;
     this.attachResource(resource);
     this.once('opening', () => this.detachResource(resource));
   }
@@ -79,7 +139,37 @@ export class ReplicatedLevel<K = string, V = string> extends AbstractLevel<strin
   /** For members, leadership, snapshots and monitoring. Each open starts a new one; throws before the first. */
   get node(): Omit<RaftNode<boolean>, 'propose'> {
     if (this.#member !== undefined) return this.#member.node;
-    throw levelError('LEVEL_DATABASE_NOT_OPEN', 'the member has not started: await db.open() first');
+    throw levelError('LEVEL_DATABASE_NOT_OPEN', 'the member has not started: await db.open(), or the event standby');
+  }
+
+  /**
+   * Returns a new instance with the same options, which waits to become active. It takes over the member, or starts it
+   * again if it was closed. Listeners and hooks are not copied. Call it once, after the event `deposed`.
+   */
+  standby(): ReplicatedLevel<K, V> {
+    if (this.#deposed === undefined || this.#isReplaced) {
+      throw levelError('LEVEL_LOCKED', 'call standby() only once, and only on an instance that has emitted deposed');
+    }
+    const next = new ReplicatedLevel<K, V>(this.#options);
+    next.#member = this.#member;
+    next.#ownsMember = this.#ownsMember;
+    next.#memberClosed = this.#memberClosed;
+    this.#ownsMember = false;
+    this.#isReplaced = true;
+    return next;
+  }
+
+  /** With `exclusive`, it waits without a time limit until this instance is the active one. */
+  override open(options?: AbstractOpenOptions): Promise<void> {
+    return this.#deposed === undefined || options?.passive ? super.open(options!) : Promise.reject(this.#deposed);
+  }
+
+  /** Waits for calls in progress, and closes the member and the store. On a standby, `open` and deferred calls reject. */
+  override close(): Promise<void> {
+    if (!this.#options.exclusive) return super.close();
+    this.#pendingCloses++;
+    if (this.status === 'opening') this.#cancelStandby();
+    return super.close().finally(() => this.#pendingCloses--);
   }
 
   /** Like `batch`, if all conditions hold when the write is applied. @returns whether they did */
@@ -107,24 +197,37 @@ export class ReplicatedLevel<K = string, V = string> extends AbstractLevel<strin
 
   /** @internal */
   async _open(): Promise<void> {
+    this.#checkNotDeposed();
     // In microtasks, so that the error of a listener is the program's own uncaught one.
-    this.#member = await startLevelMember(this.#options, {
+    const listener: ChangeListener = {
       onChange: (changes) => {
         if (this.listenerCount('change') > 0) queueMicrotask(() => this.emit('change', changes.map(changeOf)));
       },
       onRestore: () => queueMicrotask(() => this.emit('restore')),
-    });
+    };
+    if (!this.#ownsMember) {
+      const { keyEncoding: _keys, valueEncoding: _values, ...options } = this.#options;
+      if (this.#memberClosed !== undefined) await this.#memberClosed;
+      this.#member = await startLevelMember(options, listener);
+      this.#ownsMember = true;
+    }
+    const member = this.#member!;
+    member.listener = listener;
+    if (member.lock === undefined) this.#session = member.openSession();
+    else await this.#becomeActive(member, member.lock);
   }
 
   /** @internal */
   async _close(): Promise<void> {
-    await Promise.all(this.#calls);
-    await this.#member!.close();
+    if (this.#pendingCalls > 0) await new Promise<void>((resolve) => (this.#onIdle = resolve));
+    await this.#closeMember();
   }
 
   /** @internal */
   async _get(key: Buffer, options: CallOptions): Promise<Buffer | undefined> {
-    return (await this._getMany([key], options))[0];
+    const copy = Buffer.from(key);
+    const value = await this.#read((store) => store.get(copy), options);
+    return value && bufferOf(value);
   }
 
   /** @internal */
@@ -145,12 +248,9 @@ export class ReplicatedLevel<K = string, V = string> extends AbstractLevel<strin
   }
 
   /** @internal */
-  _iterator(options: ByteRange): ReplicatedIterator {
-    return new ReplicatedIterator(
-      this,
-      options,
-      this.#read((store) => store.cursor(options)),
-    );
+  _iterator(options: ByteRange & CallOptions): ReplicatedIterator {
+    const opened = this.#read((store) => store.cursor(options), options);
+    return new ReplicatedIterator(this, options, opened, () => this.#checkNotDeposed());
   }
 
   /** @internal */
@@ -171,24 +271,58 @@ export class ReplicatedLevel<K = string, V = string> extends AbstractLevel<strin
 
   /** @internal */
   _clear(options: ByteRange & CallOptions & { readonly limit: number }): Promise<void> {
-    return this.#track(this.#clear(options));
+    return this.#track(this.#session!.clear(options));
   }
 
-  /** Deletes the keys of one state in batches, as LevelDB's `clear` does. So no command or event has an unlimited size. */
-  async #clear(options: ByteRange & CallOptions & { readonly limit: number }): Promise<void> {
-    const cursor = await this.#read((store) => store.cursor({ ...options, values: false }), options);
+  async #becomeActive(member: LevelMember, lock: ExclusiveLock): Promise<void> {
+    queueMicrotask(() => this.emit('standby'));
     try {
-      for (let remaining = options.limit < 0 ? Number.POSITIVE_INFINITY : options.limit; remaining > 0; ) {
-        const entries = await cursor.nextv(Math.min(remaining, CHUNK_ENTRIES));
-        if (entries.length === 0) return;
-        await this.#write(
-          entries.map(([key]) => ({ key, value: undefined })),
-          options,
-        );
-        remaining -= entries.length;
-      }
-    } finally {
-      await cursor.close();
+      if (this.#pendingCloses > 0) this.#cancelStandby();
+      let leadership = await lock.acquire();
+      while (leadership.signal.aborted) leadership = await lock.acquire();
+      this.#session = member.openSession(leadership.term);
+      leadership.signal.addEventListener('abort', () => this.#onLeadershipLost());
+    } catch (error) {
+      await this.#closeMember();
+      throw error;
+    }
+  }
+
+  #cancelStandby(): void {
+    if (!this.#ownsMember) return;
+    const { node, lock } = this.#member!;
+    // A single voter waits for nobody, so it opens and completes its deferred calls, as LevelDB does.
+    if (node.status().confState.voters.join() === String(node.id)) return;
+    lock?.stop(levelError('LEVEL_DATABASE_NOT_OPEN', 'the standby was closed before it became active'));
+  }
+
+  #onLeadershipLost(): void {
+    // `close` has handed it over.
+    if (!this.#ownsMember) return;
+    const message = 'this instance is no longer the active one: discard what uses it, and continue with db.standby()';
+    const error = levelError('LEVEL_DEPOSED', message);
+    this.#deposed = error;
+    // A program that is shutting down must not be prompted to become a standby again.
+    if (this.#pendingCloses === 0) {
+      queueMicrotask(() => this.emit('deposed', error) || warnOnce('KONTIKI_DEPOSED', `@kontiki/raft: ${message}`));
+    }
+    this.#session!.fail(error);
+  }
+
+  #checkNotDeposed(): void {
+    if (this.#deposed !== undefined) throw this.#deposed;
+  }
+
+  async #closeMember(): Promise<void> {
+    if (!this.#ownsMember) return await this.#memberClosed;
+    this.#ownsMember = false;
+    this.#memberClosed = this.#member!.close();
+    try {
+      await this.#memberClosed;
+    } catch (error) {
+      // The caller may try again.
+      this.#ownsMember = !this.#isReplaced;
+      throw error;
     }
   }
 
@@ -196,30 +330,25 @@ export class ReplicatedLevel<K = string, V = string> extends AbstractLevel<strin
     if ('conditions' in options) throw levelError('LEVEL_NOT_SUPPORTED', 'pass conditions to batchIf');
     const requirements = options[REQUIREMENTS] ?? [];
     const command = encodeWrite({ requirements, changes });
-    await this.#reads;
-    try {
-      if (await this.#member!.write(command, options)) return;
-    } catch (error) {
-      // The write is applied, and without conditions it has only one possible result.
-      if (requirements.length === 0 && error instanceof RaftError && error.code === 'RESULT_UNKNOWN') return;
-      throw error;
-    }
-    throw new UnmetCondition();
+    const written = this.#session!.write(command, options);
+    if (requirements.length === 0) await written.catch(ignoreUnknownResult);
+    else if (!(await written)) throw new UnmetCondition();
   }
 
-  #read<T>(query: (store: CheckedStore) => Promise<T>, options?: CallOptions): Promise<T> {
-    const result = this.#track(this.#member!.read(query, options));
-    this.#reads = Promise.allSettled([this.#reads, result]).then(() => {});
-    return result;
+  #read<T>(query: (store: CheckedStore) => Promise<T>, options: CallOptions): Promise<T> {
+    return this.#track(this.#session!.readBeforeWrites(query, options));
   }
 
   /** Makes `close` wait for a call. */
   #track<T>(call: Promise<T>): Promise<T> {
-    const end = (): void => void this.#calls.delete(ended);
-    const ended = call.then(end, end);
-    this.#calls.add(ended);
+    this.#pendingCalls++;
+    call.then(this.#onCallSettled, this.#onCallSettled);
     return call;
   }
+
+  readonly #onCallSettled = (): void => {
+    if (--this.#pendingCalls === 0) this.#onIdle?.();
+  };
 }
 
 /** Copies the bytes, which belong to the log. */

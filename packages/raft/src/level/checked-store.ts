@@ -23,6 +23,12 @@ import {
 import type { Pair } from './write.js';
 
 /**
+ * A chained batch copies these options for each operation, and then sets type, key and value. On Node 20, adding
+ * properties to such a copy costs more than the rest of the write, so they exist already.
+ */
+const OPERATION = { type: undefined, key: undefined, value: undefined, ...BYTES } as const;
+
+/**
  * The keys of a member, with every read verified. LevelDB checks nothing when it reads, and skips damaged parts of its log.
  *
  * `open` computes a checksum of each record, and compares their sum with the digest of the last batch. The checksums stay
@@ -45,6 +51,14 @@ export class CheckedStore {
   open(owner: string, history: StateHistory): Promise<LogIndex> {
     this.#owner = owner;
     return this.#open(history).catch(this.#rethrow);
+  }
+
+  async get(key: Uint8Array): Promise<Uint8Array | undefined> {
+    while (this.#writing !== undefined) await this.#writing;
+    const expected = this.#checksums.get(key);
+    const value = await this.#store.get(dataKey(key), BYTES).catch(this.#rethrow);
+    if ((value && checksumOf(key, value)) === expected) return value;
+    return this.#rethrow(corrupt('a key does not have the value that was written'));
   }
 
   /** Reads all keys from one state. */
@@ -151,8 +165,8 @@ export class CheckedStore {
   async #writeRecords(records: readonly Pair[]): Promise<void> {
     const batch = this.#store.batch();
     for (const { key, value } of records) {
-      if (value === undefined) batch.del(key, BYTES);
-      else batch.put(key, value, BYTES);
+      if (value === undefined) batch.del(key, OPERATION);
+      else batch.put(key, value, OPERATION);
     }
     await batch.write({ sync: true });
   }

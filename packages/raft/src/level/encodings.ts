@@ -48,7 +48,11 @@ export function requirementOf<K, V>(condition: Condition<K, V>, keys: Encoding<K
   return { key, value: condition.exists || undefined };
 }
 
-/** An error with one of the codes that `abstract-level` defines. */
+/** An error with a code in the style of `abstract-level`. */
 export function levelError(code: `LEVEL_${string}`, message: string, options?: ErrorOptions): Error {
   return Object.assign(new Error(message, options), { code });
+}
+
+export function iteratorAborted(): Error {
+  return Object.assign(levelError('LEVEL_ABORTED', 'the iterator was aborted'), { name: 'AbortError' });
 }

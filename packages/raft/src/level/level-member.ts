@@ -1,8 +1,11 @@
-import type { CallOptions, DiskRaftNodeOptions } from '../node/options.js';
+import type { DiskRaftNodeOptions } from '../node/options.js';
 import type { RaftNode } from '../node/raft-node.js';
 import { startRaftNode } from '../node/start-node.js';
 import { invalid } from '../options.js';
+import type { Term } from '../types.js';
 import { CheckedStore } from './checked-store.js';
+import { ExclusiveLock } from './exclusive-lock.js';
+import { LevelSession } from './level-session.js';
 import { type ChangeListener, LevelStateMachine } from './level-state-machine.js';
 import type { ByteStore, LevelStore } from './store-layout.js';
 
@@ -12,15 +15,33 @@ export interface RaftLevelOptions<K, V> extends Omit<DiskRaftNodeOptions<boolean
    * those of the database, and must be the same on all members.
    */
   readonly store: LevelStore<K, V>;
+  /**
+   * Reads from this member's store without a request to other members. Such a read sees all acknowledged writes of
+   * this instance, but may miss those of others. Default false.
+   */
+  readonly localReads?: boolean;
+}
+
+/**
+ * The same options, for a store that is constructed in place. With the whole `LevelStore` as its expected type,
+ * TypeScript infers from the result of `get` that the values of `new Level(path)` are `undefined`.
+ */
+export type WithInlineStore<Options, K, V> = Omit<Options, 'store'> & {
+  readonly store: Pick<LevelStore<K, V>, 'keyEncoding' | 'valueEncoding' | 'supports'>;
+};
+
+interface MemberOptions<K, V> extends RaftLevelOptions<K, V> {
+  readonly exclusive?: boolean;
 }
 
 /** A running member of a replicated database, whose keys and values are bytes. */
 export interface LevelMember {
   readonly node: Omit<RaftNode<boolean>, 'propose'>;
-  /** @param command  a result of `encodeWrite`. @returns whether its requirements were met */
-  write(command: Uint8Array, options?: CallOptions): Promise<boolean>;
-  /** Calls `query` when the store has every write that was acknowledged before. */
-  read<T>(query: (store: CheckedStore) => Promise<T>, options?: CallOptions): Promise<T>;
+  /** Only in the exclusive mode. */
+  readonly lock: ExclusiveLock | undefined;
+  listener: ChangeListener | undefined;
+  /** The previous session must have failed. @param term  that of the lock */
+  openSession(term?: Term): LevelSession;
   /** Closes the member, and then the store. */
   close(): Promise<void>;
 }
@@ -36,7 +57,7 @@ export function checkStore<K, V>(options: RaftLevelOptions<K, V>): LevelStore<K,
 
 /** If it fails, the store is closed, unless another member uses it. */
 export async function startLevelMember<K, V>(
-  options: RaftLevelOptions<K, V>,
+  options: MemberOptions<K, V>,
   listener?: ChangeListener,
 ): Promise<LevelMember> {
   const store = checkStore(options);
@@ -54,7 +75,7 @@ export async function startLevelMember<K, V>(
 }
 
 async function start<K, V>(
-  { store, ...options }: RaftLevelOptions<K, V>,
+  { store, exclusive = false, localReads = false, ...options }: MemberOptions<K, V>,
   listener?: ChangeListener,
 ): Promise<LevelMember> {
   if (store.supports.implicitSnapshots !== true) {
@@ -62,22 +83,53 @@ async function start<K, V>(
       'the iterators of the store must read from a snapshot (supports.implicitSnapshots), as from abstract-level 3 on',
     );
   }
-  let started: RaftNode<boolean> | undefined;
+  for (const [name, value] of Object.entries({ exclusive, localReads })) {
+    if (typeof value !== 'boolean') throw invalid(`${name} must be true or false, is ${value} (${typeof value})`);
+  }
+  let member: LevelMember | undefined;
+  let session: LevelSession | undefined;
   // A member with a corrupt store can neither decide conditions nor send a snapshot.
-  const checked = new CheckedStore(store as unknown as ByteStore, (error) => started?.fail(error));
-  const node = await startRaftNode({ ...options, stateMachine: new LevelStateMachine(checked, listener) });
-  started = node;
-  const write = node.propose.bind(node);
+  const checked = new CheckedStore(store as unknown as ByteStore, (error) => {
+    session?.failReads(error);
+    member?.node.fail(error);
+  });
+  const node = await startRaftNode({
+    ...options,
+    stateMachine: new LevelStateMachine(checked, {
+      onChange: (changes) => (member?.listener ?? listener)?.onChange(changes),
+      onRestore() {
+        session?.writes.onRestore();
+        (member?.listener ?? listener)?.onRestore();
+      },
+    }),
+    onState(state) {
+      session?.writes.onLeaderChange();
+      options.onState?.(state);
+    },
+  });
   // Types do not stop JavaScript, and a committed command that is no write would stop every member at every start.
   node.propose = () => Promise.reject(new TypeError('a replicated database takes no commands: use put, del or batch'));
-  return {
+  const lock = exclusive ? new ExclusiveLock(node) : undefined;
+  const { driver } = node.internals();
+  // Rejects when the member stops. A handler on `node.closed` would keep a failure from ending the process.
+  driver.applied.reached(Number.MAX_SAFE_INTEGER).catch((error: unknown) => {
+    session?.fail(error);
+    lock?.stop(error);
+  });
+  member = {
     node,
-    write,
-    read: async (query, callOptions) => await node.read(() => query(checked), callOptions),
+    lock,
+    listener,
+    openSession(term) {
+      session = new LevelSession(node, checked, { localReads, term });
+      return session;
+    },
     async close() {
+      if (lock !== undefined) await lock.handOver();
       await node.close();
       storesInUse.delete(store);
       await store.close();
     },
   };
+  return member;
 }

@@ -1,5 +1,5 @@
 import type { ByteEntry, CheckedCursor } from './checked-cursor.js';
-import { levelError } from './encodings.js';
+import { iteratorAborted, levelError } from './encodings.js';
 import { CHUNK_ENTRIES } from './store-layout.js';
 
 /**
@@ -36,8 +36,7 @@ export class RaftLevelIterator<Item> implements AsyncIterable<Item> {
   async nextv(size: number): Promise<Item[]> {
     if (this.#isClosed) throw levelError('LEVEL_ITERATOR_NOT_OPEN', 'the iterator is closed');
     const cursor = await this.#opened;
-    if (this.#signal?.aborted)
-      throw Object.assign(levelError('LEVEL_ABORTED', 'the iterator was aborted'), { name: 'AbortError' });
+    if (this.#signal?.aborted) throw iteratorAborted();
     if (this.#remaining === 0) return [];
     const entries = await cursor.nextv(Math.min(Math.max(size, 1), this.#remaining));
     this.#remaining -= entries.length;

@@ -1,9 +1,11 @@
 import type { AbstractIteratorOptions } from 'abstract-level';
 import type { CallOptions } from '../node/options.js';
 import type { RaftNode } from '../node/raft-node.js';
+import { invalid } from '../options.js';
 import type { ByteEntry } from './checked-cursor.js';
 import { bytesOf, type Condition, decode, type Encoding, encode, requirementOf } from './encodings.js';
-import { type LevelMember, type RaftLevelOptions, startLevelMember } from './level-member.js';
+import { type LevelMember, type RaftLevelOptions, startLevelMember, type WithInlineStore } from './level-member.js';
+import type { LevelSession } from './level-session.js';
 import { RaftLevelIterator } from './raft-level-iterator.js';
 import type { LevelStore } from './store-layout.js';
 import { encodeWrite, type Pair } from './write.js';
@@ -31,20 +33,27 @@ export interface RangeOptions<K> extends CallOptions {
  *
  * @throws as `startRaftNode`; RaftError CORRUPT; the error of the store. The store is closed then, unless another member uses it
  */
-export async function startRaftLevel<K = string, V = string>(
-  options: RaftLevelOptions<K, V>,
-): Promise<RaftLevel<K, V>> {
+export function startRaftLevel<K = string, V = string>(
+  options: WithInlineStore<RaftLevelOptions<K, V>, K, V>,
+): Promise<RaftLevel<K, V>>;
+export function startRaftLevel<K = string, V = string>(options: RaftLevelOptions<K, V>): Promise<RaftLevel<K, V>>;
+export async function startRaftLevel<K, V>(given: object): Promise<RaftLevel<K, V>> {
+  const options = given as RaftLevelOptions<K, V>;
+  if (Object(options).exclusive) {
+    throw invalid('startRaftLevel has no exclusive mode: use ReplicatedLevel of @kontiki/raft/abstract-level');
+  }
   return new RaftLevel(await startLevelMember(options), options.store);
 }
 
 /**
- * A replicated database. Each call may be made on any member, and is linearizable. Writes reject like `RaftNode.propose`, reads like
- * `RaftNode.read`.
+ * A replicated database. Each call may be made on any member, and is linearizable unless `localReads` is set. Writes
+ * apply in the order of their calls. They reject like `RaftNode.propose`, reads like `RaftNode.read`.
  */
 export class RaftLevel<K = string, V = string> {
   /** For members, leadership, snapshots and monitoring. */
   readonly node: Omit<RaftNode<boolean>, 'propose'>;
   readonly #member: LevelMember;
+  readonly #session: LevelSession;
   /** Only for its encodings. */
   readonly #store: LevelStore<K, V>;
 
@@ -52,6 +61,7 @@ export class RaftLevel<K = string, V = string> {
   constructor(member: LevelMember, store: LevelStore<K, V>) {
     this.node = member.node;
     this.#member = member;
+    this.#session = member.openSession();
     this.#store = store;
   }
 
@@ -64,7 +74,7 @@ export class RaftLevel<K = string, V = string> {
   async getMany(keys: readonly K[], options?: CallOptions): Promise<(V | undefined)[]> {
     checkCallOptions(options);
     const encoded = Array.from(keys, (key) => Buffer.from(this.#encodeKey(key)));
-    const values = await this.#member.read((store) => store.getMany(encoded), options);
+    const values = await this.#session.read((store) => store.getMany(encoded), options);
     return values.map((value) => value && decode(this.#store.valueEncoding(), value));
   }
 
@@ -86,7 +96,7 @@ export class RaftLevel<K = string, V = string> {
       requirementOf(condition, this.#store.keyEncoding(), this.#store.valueEncoding()),
     );
     const changes = operations.map((operation) => this.#changeOf(operation));
-    return this.#member.write(encodeWrite({ requirements, changes }), options);
+    return this.#session.write(encodeWrite({ requirements, changes }), options);
   }
 
   iterator(options: RangeOptions<K> = {}): RaftLevelIterator<[K, V]> {
@@ -116,7 +126,7 @@ export class RaftLevel<K = string, V = string> {
   ): RaftLevelIterator<Item> {
     const keys = this.#store.keyEncoding(options.keyEncoding as never) as Encoding<K>;
     const values = this.#store.valueEncoding(options.valueEncoding as never) as Encoding<V>;
-    const opened = this.#member.read((store) => {
+    const opened = this.#session.read((store) => {
       const [gt, gte, lt, lte] = (['gt', 'gte', 'lt', 'lte'] as const).map((name) =>
         name in options ? bytesOf(keys.encode(options[name] as K)) : undefined,
       );

@@ -34,7 +34,10 @@ export const CHUNK_ENTRIES = 1000;
 export const CHUNK_BYTES: number = 1024 * 1024;
 
 export function dataKey(key: Uint8Array): Uint8Array {
-  return Buffer.concat([DATA_START, key]);
+  const stored = Buffer.allocUnsafe(DATA_START.length + key.length);
+  stored.set(DATA_START);
+  stored.set(key, DATA_START.length);
+  return stored;
 }
 
 export function corrupt(problem: string, options?: ErrorOptions): RaftError {

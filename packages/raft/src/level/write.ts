@@ -37,15 +37,21 @@ export function encodeWrite({ requirements, changes }: Write): Uint8Array {
 
 /** @throws Error if the bytes are no such command. It cannot be skipped: a member of a later release may understand it. */
 export function decodeWrite(bytes: Uint8Array): Write {
-  const from = new ByteReader(bytes);
+  // Views of a Buffer cost more than those of a plain array.
+  const from = new ByteReader(new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length));
   const format = from.byte();
   if (format !== FORMAT) throw new Error(`the command has the format ${format}, which this release does not know`);
-  const readList = (): readonly Requirement[] =>
-    Array.from({ length: from.number() }, () => {
-      const [key, kind] = [from.bytes(), from.byte()];
-      return { key, value: kind === ABSENT ? undefined : kind === ANY ? true : from.bytes() };
-    });
-  const write = { requirements: readList(), changes: readList() as readonly Pair[] };
+  const write = { requirements: readList(from), changes: readList(from) as readonly Pair[] };
   from.end();
   return write;
+}
+
+function readList(from: ByteReader): readonly Requirement[] {
+  const list: Requirement[] = [];
+  for (let count = from.number(); count > 0; count--) {
+    const key = from.bytes();
+    const kind = from.byte();
+    list.push({ key, value: kind === ABSENT ? undefined : kind === ANY ? true : from.bytes() });
+  }
+  return list;
 }

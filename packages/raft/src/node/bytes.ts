@@ -78,7 +78,8 @@ export class ByteReader {
   }
 
   byte(): number {
-    return this.#take(1)[0]!;
+    if (this.#at === this.#bytes.length) throw invalid('ends too early');
+    return this.#bytes[this.#at++]!;
   }
 
   number(): number {

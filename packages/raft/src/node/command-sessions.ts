@@ -35,6 +35,11 @@ export class CommandSessions {
     return this.#sessions.size === 0;
   }
 
+  /** Whether a command that its member still waits for was applied. */
+  has({ session, sequence }: CommandId): boolean {
+    return this.#sessions.get(session)?.applied.has(sequence) === true;
+  }
+
   /** @returns false if the command was applied before */
   add({ session: id, sequence, pendingFrom }: CommandId): boolean {
     const session = this.#sessions.get(id) ?? { pendingFrom: 0, applied: new Set() };

@@ -6,6 +6,8 @@ import type { CommandId } from './command-sessions.js';
  * its result comes from the first copy that is applied.
  */
 export class PendingCommands<Result> {
+  /** Commands that wait for their turn, and have no id yet. */
+  queued = 0;
   readonly #session: bigint;
   /** By sequence, ascending. */
   readonly #pending = new Map<number, Deferred<Result>>();
@@ -24,7 +26,7 @@ export class PendingCommands<Result> {
   }
 
   get size(): number {
-    return this.#pending.size;
+    return this.#pending.size + this.queued;
   }
 
   isPending({ sequence }: CommandId): boolean {

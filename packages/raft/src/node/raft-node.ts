@@ -1,51 +1,22 @@
 import { checkBytes, Deferred } from '@kontiki/std';
 import { RaftDriver } from '../driver/driver.js';
-import type { RaftDriverOptions } from '../driver/options.js';
-import type { OverflowFiles } from '../driver/overflow-files.js';
 import { RaftError, type RaftErrorCode } from '../errors.js';
 import type { RaftStatus } from '../status.js';
 import type { LogIndex, NodeId } from '../types.js';
 import { Admission } from './admission.js';
 import { checkPath } from './check-options.js';
-import type { CommandWindow } from './command-window.js';
 import { Founding } from './founding.js';
 import { randomId } from './histories.js';
 import { type Leadership, type LeadershipEvents, LeadershipTracker } from './leadership.js';
 import { type ChangeOptions, MemberChanges } from './member-changes.js';
 import { MemberLinks, type NodeMember } from './member-links.js';
-import { metricsOf, type NodeMetrics, type Stopwatch } from './metrics.js';
-import type { NodeSnapshots } from './node-snapshots.js';
-import { encodeCommand, type NodeStateMachine, proposalId } from './node-state-machine.js';
-import type { NodeStorage } from './node-storage.js';
-import type { AnyNodeOptions, CallOptions, NodePorts, NodeTransport } from './options.js';
-import type { PendingCommands } from './pending-commands.js';
+import { metricsOf, type NodeMetrics } from './metrics.js';
+import type { NodeHandlers, NodeInternals, NodeParts } from './node-parts.js';
+import { encodeCommand, proposalId } from './node-state-machine.js';
+import type { AnyNodeOptions, CallOptions } from './options.js';
 import { type Attempt, repeatUntilTimeout } from './repeat-until-timeout.js';
 import { writeSavedSnapshot } from './saved-snapshot.js';
 import { CHECKS_PER_ELECTION, StuckLeader } from './stuck-leader.js';
-import type { TcpTransportOptions } from './tcp-transport.js';
-
-/** What the parts that exist before a node call in it. */
-export interface NodeHandlers extends Required<Pick<TcpTransportOptions, 'describe' | 'admit' | 'onRefused'>> {
-  onMembers(): void;
-}
-
-interface NodeParts<Result> {
-  readonly storage: NodeStorage;
-  readonly transport: NodeTransport;
-  readonly ports: NodePorts;
-  readonly commands: PendingCommands<Result>;
-  readonly stateMachine: NodeStateMachine<Result>;
-  readonly snapshots: NodeSnapshots;
-  readonly applyTime: Stopwatch;
-  /** Both for a state machine on disk only. */
-  readonly overflow: OverflowFiles | undefined;
-  readonly window: CommandWindow | undefined;
-  readonly handlers: Partial<NodeHandlers>;
-  /** Of the `peers` option. */
-  readonly addresses: ReadonlyMap<NodeId, string>;
-  readonly electionTicks: number;
-  readonly limits: Pick<RaftDriverOptions<unknown>, 'raft'>;
-}
 
 /** A running member of a cluster. Each call may be made on any member, which forwards it to the leader. */
 export class RaftNode<Result> {
@@ -287,6 +258,18 @@ export class RaftNode<Result> {
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
+  }
+
+  /** @internal */
+  internals(): NodeInternals<Result> {
+    return {
+      ...this.#parts,
+      options: this.#options,
+      tickMs: this.#options.tickMs ?? 100,
+      driver: this.#driver,
+      founding: this.#founding,
+      leadership: this.#leadership,
+    };
   }
 
   /** @internal Stops the member, and rejects `closed`. */

@@ -1,5 +1,6 @@
 import { type Clock, pause } from '@kontiki/std';
 import { RaftError, type RaftErrorCode } from '../errors.js';
+import { onAbort } from './on-abort.js';
 
 /** @param signal  must withdraw a request that has not reached a leader */
 export type Attempt<T> = (signal: AbortSignal | undefined) => Promise<T>;
@@ -19,7 +20,7 @@ const RETRIED: ReadonlySet<string> = new Set(['NO_LEADER', 'LEADER_CHANGED', 'PR
 /** Until another change of the members is tried again. */
 const CHANGE_RETRY_MS = 10;
 
-const isRefusal = (error: unknown): boolean =>
+export const isRefusal = (error: unknown): boolean =>
   error instanceof RaftError && (error.code === 'TOO_MANY_WAITING' || error.code === 'PROPOSAL_DROPPED');
 
 /**
@@ -52,7 +53,7 @@ export function repeatUntilTimeout<T>(attempt: Attempt<T>, options: RepeatOption
       }
     }
   };
-  if (timeoutMs === Number.POSITIVE_INFINITY) return repeat();
+  if (timeoutMs === Number.POSITIVE_INFINITY) return untilAborted(repeat, signal);
   return new Promise<T>((resolve, reject) => {
     const timer = clock.after(timeoutMs, () => {
       const code = hasLeader || leadership.changes !== changes ? timedOut : 'NO_LEADER';
@@ -61,8 +62,17 @@ export function repeatUntilTimeout<T>(attempt: Attempt<T>, options: RepeatOption
       reject(answer?.code === 'CHANGE_PENDING' ? answer : new RaftError(code, `the call took ${timeoutMs} ms: ${why}`));
       withdrawn?.abort();
     });
-    void repeat()
+    void untilAborted(repeat, signal)
       .then(resolve, reject)
       .finally(() => timer.cancel());
+  });
+}
+
+/** An attempt may wait for something that ignores the signal, such as the state machine. */
+function untilAborted<T>(run: () => Promise<T>, signal: AbortSignal | undefined): Promise<T> {
+  if (!signal) return run();
+  return new Promise<T>((resolve, reject) => {
+    const removeListener = onAbort(signal, () => reject(signal.reason));
+    void run().then(resolve, reject).finally(removeListener);
   });
 }

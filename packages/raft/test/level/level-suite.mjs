@@ -1,5 +1,5 @@
 // Runs the test suite of abstract-level, and prints TAP. Each database is the last member of its own cluster, with TCP
-// connections, and with files and stores in memory. Arguments: the number of members, and free ports.
+// connections, and with files and stores in memory. Arguments: options as JSON, the number of members, and free ports.
 import { systemClock as clock, systemRandom as random } from '@kontiki/std/node';
 import { MemoryFileSystem } from '@kontiki/std/testing';
 import suite from 'abstract-level/test/index.js';
@@ -9,7 +9,8 @@ import { ReplicatedLevel } from '../../src/abstract-level/index.js';
 import { eventLoop as scheduler } from '../../src/index.js';
 import { TcpTransport } from '../../src/node/index.js';
 
-const [size, ...freePorts] = process.argv.slice(2).map(Number);
+const mode = JSON.parse(process.argv[2]);
+const [size, ...freePorts] = process.argv.slice(3).map(Number);
 /** Functions that stop clusters: those of the present test, and those of the last setup, which later tests use. */
 const current = [];
 const shared = [];
@@ -19,7 +20,7 @@ function factory(options) {
   const peers = Object.fromEntries(own.map((port, i) => [i + 1, `127.0.0.1:${port}`]));
   const listen = (settings) => TcpTransport.listen(settings);
   const ports = { fileSystem: new MemoryFileSystem(), clock, random, scheduler, listen };
-  const settings = { ...options, peers, ports, timeoutMs: 60_000 };
+  const settings = { ...options, ...mode, peers, ports, timeoutMs: 60_000 };
   const members = own.map(
     (_, i) => new ReplicatedLevel({ ...settings, id: BigInt(i + 1), directory: `/${i}`, store: new MemoryLevel() }),
   );

@@ -8,7 +8,19 @@ import { expect, it } from 'vitest';
 const MEMBERS = process.env['KONTIKI_THOROUGH'] === '1' ? 3 : 1;
 const pathOf = (name: string): string => fileURLToPath(new URL(name, import.meta.url));
 
-it(`passes the test suite of abstract-level in a cluster of ${MEMBERS}`, async ({ signal }) => {
+const MODES = [
+  { members: MEMBERS, options: {} },
+  // The suite needs every database to open, so there can be no standbys.
+  { members: 1, options: { exclusive: true, localReads: true } },
+  ...(MEMBERS === 1
+    ? []
+    : [
+        { members: 1, options: { exclusive: true } },
+        { members: MEMBERS, options: { localReads: true } },
+      ]),
+];
+
+it.for(MODES)("passes abstract-level's suite: %j", { timeout: 900_000 }, async ({ members, options }, { signal }) => {
   const outfile = pathOf('../../node_modules/.cache/level-suite.mjs');
   buildSync({
     entryPoints: [pathOf('level-suite.mjs')],
@@ -20,7 +32,7 @@ it(`passes the test suite of abstract-level in a cluster of ${MEMBERS}`, async (
     platform: 'node',
     target: 'node20',
   });
-  const args = [outfile, MEMBERS, ...(await freePorts(150 * MEMBERS))].map(String);
+  const args = [outfile, JSON.stringify(options), members, ...(await freePorts(150 * members))].map(String);
   const output = await new Promise<string>((resolve) =>
     execFile(process.execPath, args, { signal, maxBuffer: 2 ** 26 }, (error, stdout) =>
       resolve(stdout + (error ?? '')),
@@ -28,4 +40,4 @@ it(`passes the test suite of abstract-level in a cluster of ${MEMBERS}`, async (
   );
   expect(output.match(/^not ok.*(\n {2}.*)*/gm)).toBeNull();
   expect(output.slice(-3000)).toMatch(/# pass +\d{4,}\s+# ok\s+$/);
-}, 900_000);
+});

@@ -3,7 +3,7 @@ import { createRequire } from 'node:module';
 import { Level } from 'level';
 import { afterEach, beforeEach, expect, expectTypeOf, it, vi } from 'vitest';
 import { type ReplicatedChange, ReplicatedLevel } from '../../src/abstract-level/index.js';
-import { type LevelStore, startRaftLevel } from '../../src/level/index.js';
+import { type LevelStore, type RaftLevel, startRaftLevel } from '../../src/level/index.js';
 import { STEADY, TestCluster } from '../node/test-cluster.js';
 
 const require = createRequire(import.meta.url);
@@ -93,4 +93,17 @@ it('runs level-read-stream and level-web-stream', async () => {
 
 it('has a type for stores that does not depend on the order in which the compiler compares their hooks', () => {
   expectTypeOf<LevelStore<string, number>['hooks']>().toBeAny();
+});
+
+it('infers the types of an inline store, and of events', () => {
+  const options = cluster.optionsOf(1n);
+  const plain = () => new ReplicatedLevel({ ...options, store: new Level('store') });
+  const typed = () => new ReplicatedLevel({ ...options, store: new Level<Buffer, number>('store') });
+  const explicit = () => new ReplicatedLevel<string, number>({ ...options, store: new Level('store') });
+  const small = () => startRaftLevel({ ...options, store: new Level('store') });
+  expectTypeOf(plain).returns.toEqualTypeOf<ReplicatedLevel<string, string>>();
+  expectTypeOf(typed).returns.toEqualTypeOf<ReplicatedLevel<Buffer, number>>();
+  expectTypeOf(explicit).returns.toEqualTypeOf<ReplicatedLevel<string, number>>();
+  expectTypeOf(small).returns.resolves.toEqualTypeOf<RaftLevel<string, string>>();
+  create(1).on('change', (operations) => expectTypeOf(operations).toEqualTypeOf<ReplicatedChange[]>());
 });

@@ -1,0 +1,61 @@
+import { type Clock, Deferred, type Timer } from '@kontiki/std';
+import { RaftError } from '../errors.js';
+import { onAbort } from '../node/on-abort.js';
+
+export interface CallLimits {
+  readonly clock: Clock;
+  readonly timeoutMs: number;
+}
+
+/** The result of a call. It rejects at its timeout or signal, whatever the call is waiting for. */
+export class LimitedCall<T> {
+  isSettled = false;
+  hasFailed = false;
+  /** Whether the call may take effect even if it fails. */
+  isSent = false;
+  readonly #result: Deferred<T> = new Deferred();
+  readonly #timer: Timer | undefined;
+  readonly #removeListener: (() => void) | undefined;
+  readonly #onSettled: () => void;
+
+  /** @throws the reason of a signal that has already aborted */
+  constructor({ clock, timeoutMs }: CallLimits, signal: AbortSignal | undefined, onSettled: () => void) {
+    this.#onSettled = onSettled;
+    if (signal) {
+      signal.throwIfAborted();
+      this.#removeListener = onAbort(signal, () => this.reject(signal.reason));
+    }
+    if (timeoutMs !== Number.POSITIVE_INFINITY) this.#timer = clock.after(timeoutMs, () => this.#timeOut(timeoutMs));
+  }
+
+  get promise(): Promise<T> {
+    return this.#result.promise;
+  }
+
+  resolve(value: T): void {
+    this.#result.resolve(value);
+    this.#settle();
+  }
+
+  reject(error: unknown): void {
+    this.hasFailed ||= !this.isSettled;
+    this.#result.reject(error);
+    this.#settle();
+  }
+
+  #timeOut(timeoutMs: number): void {
+    const reason = this.isSent
+      ? 'it may still take effect'
+      : 'no leader has answered, or earlier calls have not finished';
+    const code = this.isSent ? 'PROPOSAL_TIMED_OUT' : 'NO_LEADER';
+    this.reject(new RaftError(code, `the call took ${timeoutMs} ms: ${reason}`));
+  }
+
+  #settle(): void {
+    if (this.isSettled) return;
+    this.isSettled = true;
+    this.#timer?.cancel();
+    this.#removeListener?.();
+    this.#onSettled();
+  }
+}

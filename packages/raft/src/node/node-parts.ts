@@ -1,0 +1,46 @@
+import type { RaftDriver } from '../driver/driver.js';
+import type { RaftDriverOptions } from '../driver/options.js';
+import type { OverflowFiles } from '../driver/overflow-files.js';
+import type { NodeId } from '../types.js';
+import type { CommandWindow } from './command-window.js';
+import type { Founding } from './founding.js';
+import type { LeadershipTracker } from './leadership.js';
+import type { Stopwatch } from './metrics.js';
+import type { NodeSnapshots } from './node-snapshots.js';
+import type { NodeStateMachine } from './node-state-machine.js';
+import type { NodeStorage } from './node-storage.js';
+import type { AnyNodeOptions, NodePorts, NodeTransport } from './options.js';
+import type { PendingCommands } from './pending-commands.js';
+import type { TcpTransportOptions } from './tcp-transport.js';
+
+/** What the parts that exist before a node call in it. */
+export interface NodeHandlers extends Required<Pick<TcpTransportOptions, 'describe' | 'admit' | 'onRefused'>> {
+  onMembers(): void;
+}
+
+export interface NodeParts<Result> {
+  readonly storage: NodeStorage;
+  readonly transport: NodeTransport;
+  readonly ports: NodePorts;
+  readonly commands: PendingCommands<Result>;
+  readonly stateMachine: NodeStateMachine<Result>;
+  readonly snapshots: NodeSnapshots;
+  readonly applyTime: Stopwatch;
+  /** Both for a state machine on disk only. */
+  readonly overflow: OverflowFiles | undefined;
+  readonly window: CommandWindow | undefined;
+  readonly handlers: Partial<NodeHandlers>;
+  /** Of the `peers` option. */
+  readonly addresses: ReadonlyMap<NodeId, string>;
+  readonly electionTicks: number;
+  readonly limits: Pick<RaftDriverOptions<unknown>, 'raft'>;
+}
+
+/** The parts of a running node, for the replicated database, which proposes its commands itself. */
+export interface NodeInternals<Result> extends NodeParts<Result> {
+  readonly options: AnyNodeOptions<Result>;
+  readonly tickMs: number;
+  readonly driver: RaftDriver<unknown>;
+  readonly founding: Founding;
+  readonly leadership: LeadershipTracker;
+}

@@ -1,0 +1,83 @@
+import { once } from 'node:events';
+import { beforeEach, expect, it } from 'vitest';
+import type { ReplicatedLevel } from '../../src/abstract-level/index.js';
+import { outcomeOf, SimulatedCluster } from './simulated-cluster.js';
+
+let cluster: SimulatedCluster;
+beforeEach(() => {
+  cluster = new SimulatedCluster();
+});
+
+function callsOf(db: ReplicatedLevel, options: object): Promise<string[]> {
+  const calls = [db.put('a', '1', options), db.clear(options), db.get('a', options), db.keys(options).all()];
+  return Promise.all(calls.map(outcomeOf));
+}
+
+it('honours the signal and the timeout of calls that wait behind a read without a quorum', async () => {
+  const [, db] = await cluster.start({ timeoutMs: 5000 });
+  cluster.isolated.add(db.node.id);
+  void outcomeOf(db.get('a'));
+  const abort = new AbortController();
+  const [aborted, timedOut] = [callsOf(db, { signal: abort.signal }), callsOf(db, {})];
+  await cluster.advance(100);
+  abort.abort('aborted');
+  expect(await cluster.wait(aborted, 100)).toEqual(['aborted', 'aborted', 'aborted', 'LEVEL_ABORTED']);
+  expect(await cluster.wait(timedOut, 5000)).toEqual(Array(4).fill('NO_LEADER'));
+  cluster.isolated.clear();
+  await cluster.wait(db.put('b', '1'));
+  expect([await cluster.wait(db.keys().all()), db.node.metrics().pendingCommands]).toEqual([['b'], 0]);
+});
+
+it('honours the signal of a read of the node that waits for entries', async () => {
+  const [leader, { node }] = await cluster.start();
+  cluster.delaysOf = ({ type, to }) => (type === 'append' && to === node.id ? [] : [0]);
+  await cluster.wait(leader.put('a', '1'));
+  const abort = new AbortController();
+  const read = outcomeOf(node.read(() => {}, abort));
+  await cluster.advance(500);
+  abort.abort('aborted');
+  expect(await cluster.wait(read, 100)).toBe('aborted');
+});
+
+it('clears after earlier writes and before later ones', async () => {
+  const [, db] = await cluster.start();
+  await cluster.wait(db.put('later', 'old'));
+  await cluster.wait(Promise.all([db.put('earlier', '1'), db.clear(), db.put('later', 'new')]));
+  expect(await cluster.wait(db.iterator().all())).toEqual([['later', 'new']]);
+});
+
+it('finishes writes that reach their member within a snapshot', async () => {
+  const [leader, db] = await cluster.start({
+    snapshotEveryEntries: 5,
+    catchUpEntries: 0,
+    catchUpBytes: 0,
+    catchUpDiskBytes: 0,
+  });
+  cluster.delaysOf = ({ to }) => (to === db.node.id ? [] : [0]);
+  const calls = [db.put('a', '1'), db.batchIf([{ key: 'a', value: '1' }], [])].map(outcomeOf);
+  for (let i = 0; i < 30; i++) await cluster.wait(leader.put('b', '1'));
+  await cluster.advance(2000);
+  cluster.delaysOf = () => [0];
+  await cluster.wait(once(db, 'restore'));
+  expect(await cluster.wait(Promise.all(calls))).toEqual(['ok', 'RESULT_UNKNOWN']);
+});
+
+it('rejects writes beyond its limits, and continues', async () => {
+  const [db] = await cluster.start({ maxCommandBytes: 1000, maxWaitingBytes: 1000 });
+  const calls = [2000, 600, 600, 600].map((length) => outcomeOf(db.put('a', 'x'.repeat(length))));
+  expect(await cluster.wait(Promise.all(calls))).toEqual(['COMMAND_TOO_LARGE', 'ok', 'ok', 'TOO_MANY_WAITING']);
+  await cluster.wait(db.put('a', '1'));
+});
+
+it('reads its own writes locally without a quorum, but not after its member has stopped', async () => {
+  const [, db] = await cluster.start({ localReads: true });
+  await cluster.wait(db.put('a', '1'));
+  cluster.isolated.add(db.node.id);
+  expect(await cluster.wait(Promise.all([db.get('a'), db.keys().all()]))).toEqual(['1', ['a']]);
+  await cluster.wait(db.node.close());
+  expect(await outcomeOf(db.get('a'))).toBe('STOPPED');
+});
+
+it('does not read locally before it has caught up', async () => {
+  expect(await cluster.wait(outcomeOf(cluster.create(1n, { localReads: true }).get('a')))).toBe('NO_LEADER');
+});
