@@ -39,7 +39,8 @@ export class LevelSession {
     // Until the member has caught up once, its store may be empty or very old.
     node.ready.then(
       () => (this.#readsLocally = localReads),
-      (error: unknown) => this.fail(error),
+      // Reads then keep asking the leader, and report their own errors.
+      () => {},
     );
   }
 

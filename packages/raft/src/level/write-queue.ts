@@ -51,7 +51,7 @@ export class WriteQueue {
     this.#checkLimits(command);
     const write: PendingWrite = { command, call: new LimitedCall(this.#limits, signal, () => this.#onSettled(write)) };
     (hasPriority ? this.#priority : this.#waiting).add(write);
-    this.#waitingBytes += command.length + OVERHEAD_BYTES;
+    this.#waitingBytes += command.length;
     this.#node.commands.queued++;
     this.#schedule();
     return write.call.promise;
@@ -109,7 +109,7 @@ export class WriteQueue {
 
   #dequeue(write: PendingWrite): void {
     if (!this.#waiting.delete(write)) this.#priority.delete(write);
-    this.#waitingBytes -= write.command.length + OVERHEAD_BYTES;
+    this.#waitingBytes -= write.command.length;
     this.#node.commands.queued--;
   }
 
