@@ -169,7 +169,11 @@ export class ReplicatedLevel<K = string, V = string> extends AbstractLevel<strin
     if (!this.#options.exclusive) return super.close();
     this.#pendingCloses++;
     if (this.status === 'opening') this.#cancelStandby();
-    return super.close().finally(() => this.#pendingCloses--);
+    // Not `finally`: the caller must continue before a queued `open` changes the status.
+    const closed = super.close();
+    const onSettled = (): number => this.#pendingCloses--;
+    closed.then(onSettled, onSettled);
+    return closed;
   }
 
   /** Like `batch`, if all conditions hold when the write is applied. @returns whether they did */
@@ -185,9 +189,10 @@ export class ReplicatedLevel<K = string, V = string> extends AbstractLevel<strin
     });
     const writeOptions: WriteOptions = { ...options, [REQUIREMENTS]: requirements };
     try {
-      await this.batch(operations, writeOptions as object);
-      // `batch` does not pass an empty list on.
-      if (operations.length === 0) await this._batch([], writeOptions);
+      // `batch` does not pass an empty list on, but rejects it if the database is not open.
+      const isCheck = Array.isArray(operations) && operations.length === 0;
+      if (!isCheck || this.status !== 'open') await this.batch(operations, writeOptions as object);
+      if (isCheck) await this._batch([], writeOptions);
       return true;
     } catch (error) {
       if (error instanceof UnmetCondition) return false;

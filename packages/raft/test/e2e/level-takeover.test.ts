@@ -21,7 +21,7 @@ it('the documented counter never repeats a count when its active process is froz
     const args = ['--input-type=module', '--eval', code, 'counter.mjs', id];
     const child = spawn(process.execPath, args, { cwd, stdio: ['ignore', 'pipe', 'inherit'] });
     createInterface(child.stdout).on('line', (line) => {
-      if (line === 'standby') return;
+      if (line === 'deposed') return;
       counts.push(line);
       active = child;
     });

@@ -50,13 +50,11 @@ it('finishes writes that reach their member within a snapshot', async () => {
   const [leader, db] = await cluster.start({
     snapshotEveryEntries: 5,
     catchUpEntries: 0,
-    catchUpBytes: 0,
     catchUpDiskBytes: 0,
   });
   cluster.delaysOf = ({ to }) => (to === db.node.id ? [] : [0]);
   const calls = [db.put('a', '1'), db.batchIf([{ key: 'a', value: '1' }], [])].map(outcomeOf);
   for (let i = 0; i < 30; i++) await cluster.wait(leader.put('b', '1'));
-  await cluster.advance(2000);
   cluster.delaysOf = () => [0];
   await cluster.wait(once(db, 'restore'));
   expect(await cluster.wait(Promise.all(calls))).toEqual(['ok', 'RESULT_UNKNOWN']);
