@@ -12,7 +12,12 @@ type Method = (...args: unknown[]) => Promise<unknown>;
  * indefinitely. `AbstractLevel` does that only for iterators.
  */
 export function abortDeferredCalls<K, V>(db: LevelStore<K, V>): void {
-  db.hooks.newsub.add(abortDeferredCalls);
+  const createSublevel: (...args: unknown[]) => LevelStore<K, V> = Object(db).sublevel.bind(db);
+  replaceMethod(db, 'sublevel', (...args) => {
+    const sublevel = createSublevel(...args);
+    abortDeferredCalls(sublevel);
+    return sublevel;
+  });
   for (const [name, at] of Object.entries(OPTIONS_AT)) {
     const method: Method = Reflect.get(db, name).bind(db);
     const value: Method = (...args) => {
@@ -30,6 +35,10 @@ export function abortDeferredCalls<K, V>(db: LevelStore<K, V>): void {
         );
       });
     };
-    Object.defineProperty(db, name, { value, writable: true, configurable: true });
+    replaceMethod(db, name, value);
   }
+}
+
+function replaceMethod(db: object, name: string, value: (...args: unknown[]) => unknown): void {
+  Object.defineProperty(db, name, { value, writable: true, configurable: true });
 }
