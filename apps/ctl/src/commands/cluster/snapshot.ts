@@ -14,12 +14,14 @@ import { Session } from '../../session/session.js';
 import { systemMessage } from '../../session/settings.js';
 import { openSnapshotTarget } from '../storage/snapshot-object.js';
 import { prepare } from '../with-session.js';
+import { BufferCollector } from './buffer-collector.js';
 import { chooseSnapshotSource } from './snapshot-source.js';
 
 const { path: SNAPSHOT, requestType, responseType } = rpc.MaintenanceDefinition.methods.snapshot;
 /** A database is whole pages; behind it comes its SHA-256. */
 const PAGE_BYTES = 512;
 const CHECKSUM_BYTES = 32;
+const WRITE_BYTES = 512 * 1024;
 
 export const save: Run = async (invocation) => {
   const { args, flags, host } = invocation;
@@ -43,6 +45,7 @@ export const save: Run = async (invocation) => {
     const bar = await openProgress(host, 'snapshot');
     log.write('info', 'fetching snapshot', { endpoint });
     const database = new Checksum();
+    const collector = new BufferCollector();
     let tail = Buffer.alloc(0);
     try {
       // Without a limit of the user's it may take as long as it needs.
@@ -59,6 +62,7 @@ export const save: Run = async (invocation) => {
           tail = Buffer.from(joined.subarray(-CHECKSUM_BYTES));
           database.add(joined.subarray(0, joined.length - tail.length));
           yield blob;
+          collector.add(blob.length);
           bar.update(database.bytes, database.bytes + remainingBytes);
         }
       }
@@ -92,7 +96,7 @@ async function writeFile(path: string, chunks: AsyncIterable<Uint8Array>, log: L
   });
   try {
     log.write('info', 'created temporary db file', { path: partPath });
-    for await (const chunk of chunks) {
+    for await (const chunk of coalesce(chunks)) {
       // Unlike `write`, it continues after the system has taken only a part.
       await file.appendFile(chunk).catch((error: Error) => {
         throw interrupted(error.message, error);
@@ -108,6 +112,22 @@ async function writeFile(path: string, chunks: AsyncIterable<Uint8Array>, log: L
     await file.close().catch(() => undefined);
     await rm(partPath, { force: true });
   }
+}
+
+/** Joins small chunks, because each write waits for another thread. A result is valid only until the next is requested. */
+async function* coalesce(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void, undefined> {
+  const buffer = new Uint8Array(WRITE_BYTES);
+  let length = 0;
+  for await (const chunk of chunks) {
+    for (let offset = 0; offset < chunk.length; ) {
+      const part = chunk.subarray(offset, offset + buffer.length - length);
+      buffer.set(part, length);
+      offset += part.length;
+      length = (length + part.length) % buffer.length;
+      if (length === 0) yield buffer;
+    }
+  }
+  yield buffer.subarray(0, length);
 }
 
 function interrupted(message: string, cause?: unknown): Exit {
