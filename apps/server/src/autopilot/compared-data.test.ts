@@ -98,6 +98,15 @@ describe('before serving', () => {
     expect(state.requests).toEqual([10, 10]);
   });
 
+  it('a member that knows no peers does not doubt its data, also before it has become a voter', async () => {
+    for (const learners of [[], [SELF]]) {
+      const { subject, state, lines } = cluster({});
+      state.learners = learners;
+      await subject.initial();
+      expect(lines).not.toContain('data is not known to be equal on all members');
+    }
+  });
+
   it('a member with another history cannot start if the difference is found twice', async () => {
     const { subject, clock } = cluster({ 2: says(8), 3: says(8) });
     const started = subject.initial();

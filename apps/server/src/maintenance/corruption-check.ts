@@ -192,6 +192,8 @@ export class CorruptionCheck {
     const { logger, peers } = this.#ports;
     const fields = { revision, compared: compared.length - 1, peers: peers().length };
     if (sound.length === peers().length + 1) return logger.info(message, fields);
+    // At its first start, a member has not applied the membership yet, so not even its own vote counts.
+    if (peers().length === 0) return logger.info('no other member is known, so no data was compared', fields);
     logger.warn('data is not known to be equal on all members', {
       ...fields,
       'not-compared-member-ids': unknown.map(hexId),
