@@ -29,4 +29,5 @@ COPY --from=build --chown=65532:65532 /image/data /var/lib/etcd
 USER 65532:65532
 WORKDIR /var/lib/etcd
 VOLUME /var/lib/etcd
-HEALTHCHECK --interval=10s --timeout=10s --start-period=60s CMD ["node", "/usr/local/lib/kontiki/health.mjs"]
+# Each check starts Node within the member's memory limit. Docker 25 and later check every 5 s until the first success.
+HEALTHCHECK --interval=30s --timeout=10s --start-period=60s CMD ["node", "/usr/local/lib/kontiki/health.mjs"]

@@ -65,6 +65,8 @@ add('/etc/passwd', 'root:x:0:0:root:/:\nkontiki:x:65532:65532:kontiki:/var/lib/e
 add('/etc/group', 'root:x:0:\nkontiki:x:65532:\n');
 // Names in /etc/hosts, which container engines write, come before those of the DNS.
 add('/etc/nsswitch.conf', 'hosts: files dns\n');
+// Copies keep the modes of the checkout, which depend on its umask. In the image, root owns them and another user reads them.
+execFileSync('chmod', ['-R', 'u=rwX,go=rX', system]);
 mkdirSync(join(system, 'tmp'));
 chmodSync(join(system, 'tmp'), 0o1777);
 

@@ -56,7 +56,7 @@ export class UnpackedImage {
       .split(' ');
     execFileSync(program!, args, { cwd: checkout });
     // What engines mount or create.
-    for (const name of ['proc', 'dev', this.#directory]) mkdirSync(join(this.#root, name), { recursive: true });
+    execFileSync('install', ['-d', ...['proc', 'dev', this.#directory].map((name) => join(this.#root, name))]);
     writeFileSync(join(this.#root, 'dev', 'null'), '');
     execFileSync('chown', [
       this.#instructions('COPY')

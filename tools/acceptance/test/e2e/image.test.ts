@@ -14,7 +14,13 @@ describe.skipIf(!isSupported)('the image', () => {
   let env: Readonly<Record<string, string>>;
 
   beforeAll(async () => {
-    image = new UnpackedImage();
+    // The image's user must be able to read its files, whatever the umask of the checkout and the build was.
+    const umask = process.umask(0o077);
+    try {
+      image = new UnpackedImage();
+    } finally {
+      process.umask(umask);
+    }
     const [client, peer, metrics] = await freePorts(3);
     env = {
       ETCD_LISTEN_CLIENT_URLS: `http://127.0.0.1:${client}`,
