@@ -1,86 +1,93 @@
-# A member is a pod. One for trying it out; three tolerate the failure of one, five that of two.
-# The cluster follows a change by any step, one member at a time.
+# The number of members, from 1 to 7. Each runs in its own pod. Three tolerate one failure, and five tolerate two.
+# You can change it to any other number: the cluster adds or removes one member at a time.
 members: 3
 
-# How long an update waits after a pod is ready before it replaces the next one. It must exceed the time for which DNS
-# caches keep the old address of a pod: 30 seconds with the usual settings of CoreDNS.
+# How long a rolling update waits after a pod is ready before it replaces the next one. Keep it above your DNS cache
+# time, which is usually 30 seconds with CoreDNS. Kubernetes 1.33 and older do not wait. There, a terminating member
+# protects the quorum by delaying its shutdown.
 minReadySeconds: 35
 
 image:
-  # The image that the Dockerfile of the repository builds, in your registry.
+  # Build the image from Kontiki's Dockerfile, push it to your registry, and name it here.
   repository: kontiki
   # Default: the appVersion of the chart.
   tag: ""
   pullPolicy: IfNotPresent
-  # As in a pod: [{ name: registry }].
+  # Secrets for pulling the image, such as [{ name: registry }].
   pullSecrets: []
 
-# Flags of kontikid without the dashes, such as quota-backend-bytes: 8589934592. They are those of etcd.
+# Additional kontikid flags without the leading dashes, such as `quota-backend-bytes: 8589934592`.
 flags: {}
 
-# Compacts the oldest history when the quota or the memory limit is nearly reached, and always keeps this number of
-# revisions. Recommended in production: 10000. With 0, history that nobody compacts eventually stops all writes.
+# When the database nears its quota or the memory limit, compact the oldest history, but keep this many revisions. 10000
+# is recommended in production. 0 disables it, so uncompacted history eventually stops all writes.
 emergencyCompactionRetention: 0
 
-# Further environment variables, as in the specification of a container.
+# Additional environment variables for the members, in the format of a container's `env`.
 env: []
 
 persistence:
-  # Without it, a pod that is replaced loses its data: only for trials. Several members then cannot be upgraded.
+  # Gives each member a PersistentVolumeClaim. Disable it only for trials: a replaced pod then loses its data, and a
+  # release with several members cannot be upgraded.
   enabled: true
+  # The size of each member's volume. To change it after the installation, enlarge the claims directly.
   size: 8Gi
-  # Default: the storage class of the cluster. Every write waits for this disk: take a local SSD if you can.
+  # Empty selects the default storage class. Every write waits for this disk, so prefer a local SSD.
   storageClass: ""
 
-# Records every change, and prunes. `kontikictl backup` lists and restores the backup.
+# Backups with point-in-time recovery. Use `kontikictl backup` to list and verify them, and `restore` to restore one.
 backup:
-  # Runs the backup as a service.
+  # Runs a Deployment that continuously records every change, and deletes expired backup files.
   enabled: false
-  # Instead of the service: a job at these times, such as "*/10 * * * *". It misses what was compacted between its runs.
+  # Set this instead of `enabled` to run a CronJob, for example "*/10 * * * *". A CronJob misses changes that are
+  # compacted between its runs.
   schedule: ""
-  # The last period whose points stay restorable.
+  # The retention period. You can restore any recorded point within it.
   keep: 7d
-  # Public keys of age (age1…) for which the backup is encrypted. The secret key does not belong in this cluster.
+  # Encrypts the backup for these age public keys (age1…). Store the secret keys outside this Kubernetes cluster.
   recipients: []
-  # Further flags of `kontikictl backup run` without the dashes, such as keep-weekly: 8.
+  # Additional flags for `kontikictl backup run` without the leading dashes, such as `keep-weekly: 8`.
   flags: {}
-  # Further environment variables, such as HTTPS_PROXY, as in the specification of a container.
+  # Additional environment variables, such as HTTPS_PROXY, in the format of a container's `env`.
   env: []
-  # As in a container.
+  # Resource requests and limits of the backup container.
   resources: {}
-  # With schedule and monitoring.rules: the alert fires when the job has not succeeded for this long. It needs kube-state-metrics.
+  # An alert fires when the CronJob has not succeeded for this long. It requires `schedule`, `monitoring.rules` and
+  # kube-state-metrics.
   alertAfterSeconds: 3600
   s3:
-    # Such as s3://backups/main. Without it, the backup is in a volume of its own.
+    # The bucket and prefix, such as s3://backups/main. If empty, the backup is written to its own volume.
     url: ""
-    # Default: Amazon S3.
+    # The URL of an S3-compatible service. Empty selects Amazon S3.
     endpoint: ""
-    # A secret whose keys become variables: AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_REGION.
+    # A Secret whose keys become environment variables: AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY and AWS_REGION.
     credentialsSecret: ""
-    # Instead: a secret with the files `credentials` and, optionally, `config` of AWS's tools. It is renewed without a restart.
+    # An alternative to `credentialsSecret`: a Secret with the AWS files `credentials` and, optionally, `config`.
+    # Changes to it take effect without a restart.
     profileSecret: ""
-    # A secret whose key ca.crt has the CA of the store.
+    # A Secret whose key `ca.crt` contains the CA certificate of the endpoint.
     caSecret: ""
-    # Instead of credentials: a service account with a web identity.
+    # An existing ServiceAccount with a web identity, to use instead of stored credentials.
     serviceAccount: ""
-    # Whether the metadata service of the node or the pod may be asked for credentials.
+    # Allows fetching credentials from the metadata service of the node or the pod.
     metadataService: false
-  # Of the volume.
+  # The size of the backup volume, which is used if `s3.url` is empty.
   size: 20Gi
-  # Default: the storage class of the cluster.
+  # The storage class of the backup volume. Empty selects the default class.
   storageClass: ""
 
-# The first data of a new release. It is used only if every volume is empty and the release has never had a cluster.
+# The initial data of a new cluster. It never overwrites existing data. See docs/guides/recover-with-helm.md.
 restore:
-  # A backup of `kontikictl backup run`, such as s3://backups/main, or /restore with `claim`.
+  # The location of a backup, such as s3://backups/main, or /restore if you set `claim`.
   backup: ""
-  # Instead: a snapshot file of Kontiki or etcd, such as /restore/snapshot.db or s3://backups/snapshot.db.
+  # An alternative to `backup`: a Kontiki or etcd snapshot, such as /restore/snapshot.db or s3://backups/snapshot.db.
   snapshot: ""
-  # A volume claim that every pod mounts at /restore. If only one node can mount it, begin with `members: 1`.
+  # A PersistentVolumeClaim that every pod mounts at /restore. If only one node can mount it, start with `members: 1`.
   claim: ""
-  # A secret whose key `identity` has the secret key of age. It may be deleted after the restore.
+  # For encrypted data: a Secret whose key `identity` contains the age secret key. Delete it after the restore.
   identitySecret: ""
-  # As in backup.s3. The members perform the restore, so their pods get these secrets and this service account.
+  # The same connection settings as in `backup.s3`. The members perform the restore, so their pods get these Secrets and
+  # this ServiceAccount.
   s3:
     endpoint: ""
     credentialsSecret: ""
@@ -88,39 +95,46 @@ restore:
     caSecret: ""
     serviceAccount: ""
     metadataService: false
-  # Another name for s3.credentialsSecret.
+  # An alias of `restore.s3.credentialsSecret`. Set only one of them.
   credentialsSecret: ""
-  # Flags of `kontikictl backup restore` or `snapshot restore` without the dashes, such as at (default: latest).
+  # Additional flags for `kontikictl backup restore` or `snapshot restore` without the leading dashes. For example, `at`
+  # selects a revision or a time instead of the latest state.
   flags: {}
 
 tls:
-  # Jobs of the chart create the certificates, and renew them: true, or only for "client" or "peer". A side with a `secret` keeps that.
-  # For verifyClients, `kontikictl cert issue NAME --ca-cert tls.crt --ca-key tls.key` takes the files of the secret RELEASE-client-ca.
+  # Lets the chart create and renew certificates: true for both kinds, or "client" or "peer" for only one.
+  # `client.secret` and `peer.secret` take precedence over generated certificates.
   generate: false
-  # Further names and addresses in the generated certificate for clients, such as those of a load balancer.
+  # Additional DNS names and IP addresses for the generated server certificate, such as those of a load balancer.
   hosts: []
-  # Secrets of type kubernetes.io/tls which also have ca.crt, as cert-manager makes them. A renewed secret is used without a restart.
+  # TLS between clients and members.
   client:
-    # Certificate for clients: the name of its secret. Without it, clients connect without TLS.
+    # A Secret with your own server certificate. It needs the keys tls.crt, tls.key and ca.crt, as cert-manager writes
+    # them. Members reload it without a restart. Without this Secret or `generate`, clients connect without TLS.
     secret: ""
-    # Whether clients need a certificate that ca.crt has signed.
+    # Requires clients to present a certificate signed by ca.crt. To issue one from the generated CA, save the files of
+    # the Secret RELEASE-client-ca, and run `kontikictl cert issue NAME --ca-cert tls.crt --ca-key tls.key`.
     verifyClients: false
+  # Mutual TLS between members.
   peer:
-    # Certificate for connections between members: the name of its secret. Each name of a pod must be in it, for example
-    # kontiki-0.kontiki-headless.default.svc.cluster.local, and it must be valid for servers and for clients.
+    # A Secret with your own peer certificate, in the same format. It must allow server and client authentication, and
+    # list every pod's DNS name, such as kontiki-0.kontiki-headless.default.svc.cluster.local.
     secret: ""
 
 auth:
-  # A secret whose key `password` has the password of the user root. With it, the members enable authentication before
-  # they serve clients. It must exist whenever a pod starts. Changing it does not change the password of a running cluster.
+  # A Secret whose key `password` contains root's password. If set, the members enable authentication before they serve
+  # clients. Every pod needs the Secret to start. Changing it does not change the password of a running cluster.
   rootPasswordSecret: ""
 
-# With `existing`, the pods only join a cluster, and never bootstrap one.
+# With `new`, the pods bootstrap a cluster at the first installation. With `existing`, they only join one.
 initialClusterState: new
+# The DNS domain of the Kubernetes cluster.
 clusterDomain: cluster.local
-# The name of the objects, and so of the volume claims: never change it later. Default: from the name of the release.
+# The name of the chart's objects. By default, it is derived from the release name. Never change it after the
+# installation, because the names of the volume claims depend on it.
 fullnameOverride: ""
 
+# The Service that clients connect to.
 service:
   type: ClusterIP
   annotations: {}
@@ -128,11 +142,13 @@ service:
 networkPolicy:
   # Restricts connections to the members. Only members can then reach the peer port.
   enabled: false
-  # Who may reach the client port besides the members and the backup, as in `from` of a NetworkPolicy. Default: everyone.
+  # Who may reach the client port, in the format of a NetworkPolicy's `from`. An empty list admits everyone. The members
+  # and the backup are always admitted.
   clients: []
-  # Who may reach the metrics port. Default: everyone.
+  # Who may reach the metrics port, in the same format. An empty list admits everyone.
   metrics: []
 
+# Resource requests and limits of each member. To choose `limits.memory`, see docs/reference/sizing.md.
 resources:
   requests:
     cpu: 250m
@@ -141,6 +157,7 @@ resources:
 # Omits runAsUser, runAsGroup and fsGroup from all pods, so that OpenShift can assign them.
 openshift: false
 
+# The pods' security context. 65532 is the image's user.
 podSecurityContext:
   runAsNonRoot: true
   runAsUser: 65532
@@ -150,26 +167,27 @@ podSecurityContext:
   seccompProfile:
     type: RuntimeDefault
 
+# Metadata and scheduling settings of the members' pods, in Kubernetes' usual formats.
 podAnnotations: {}
 podLabels: {}
 nodeSelector: {}
 tolerations: []
 topologySpreadConstraints: []
-# Default: members avoid nodes that already have one.
+# If empty, the scheduler prefers to put each member on a different node.
 affinity: {}
 priorityClassName: ""
 
-# Further files for the members, for example the keys of `auth-token` in the flags. As in a pod.
+# Additional volumes and mounts for the members, for example for the key files that the flag `auth-token` names.
 extraVolumes: []
 extraVolumeMounts: []
 
-# The Prometheus operator and the sidecar of Grafana find these objects by their labels.
+# Objects for the Prometheus operator and for Grafana's dashboard sidecar, which you install separately.
 monitoring:
-  # Scrapes the metrics of all members.
+  # Creates a ServiceMonitor that scrapes all members.
   serviceMonitor: false
-  # The alert rules of the folder `ops`.
+  # Creates a PrometheusRule with Kontiki's alerts.
   rules: false
-  # The dashboard of the folder `ops`, as a ConfigMap.
+  # Creates a ConfigMap with Kontiki's Grafana dashboard.
   dashboard: false
-  # Further labels of these objects, for example `release: prometheus`.
+  # Additional labels by which Prometheus and Grafana select these objects, such as `release: prometheus`.
   labels: {}

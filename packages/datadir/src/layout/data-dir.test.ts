@@ -18,7 +18,7 @@ it('two members never share a log directory, whichever of them it belongs to', a
 it('a directory that the system refuses is named, with the reason', async () => {
   for (const [code, reason] of [
     ['EACCES', /^cannot access data directory \/a: permission denied\. It must belong to the user/],
-    ['EROFS', /^cannot access data directory \/a: its file system is read-only/],
+    ['EROFS', /^cannot access data directory \/a: its file system is read-only.*ReadWritePaths/],
     ['EEXIST', /^cannot access data directory \/a: there is a file with this name, or a link whose target is missing/],
   ] as const) {
     const refusing = Object.assign(new MemoryFileSystem(), {

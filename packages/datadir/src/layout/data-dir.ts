@@ -89,7 +89,8 @@ async function refuseUnexpanded(fileSystem: FileSystem, directory: string): Prom
 const REFUSALS: Readonly<Record<string, string>> = {
   EACCES: 'permission denied. It must belong to the user that runs this program',
   EPERM: 'permission denied. It must belong to the user that runs this program',
-  EROFS: 'its file system is read-only',
+  EROFS:
+    'its file system is read-only. Mount a writable volume there. If a systemd unit restricts writes, add the directory to its ReadWritePaths',
   EEXIST: 'there is a file with this name, or a link whose target is missing. Is its disk mounted?',
   ENOTDIR: 'a part of its path is a file',
 };

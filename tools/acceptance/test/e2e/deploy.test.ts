@@ -1,10 +1,10 @@
 /** The Dockerfile, the compose file, the systemd unit and the workflows, checked by the programs that read them. */
-import { spawnSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { nodeBinary, repositoryRoot } from '@kontiki-tools/harness';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
 import { startMembers } from '../../src/local-members.js';
 import { canCheckManifests, check } from '../../src/manifests.js';
@@ -64,6 +64,33 @@ it.each(UNITS)('systemd restarts %s however often it fails', (name) => {
   // By default it gives up after 5 starts in 10 seconds.
   expect(5 * Number(/^RestartSec=(\d+)$/m.exec(unit)![1])).toBeGreaterThan(10);
 });
+
+it.each(UNITS)('%s can write to a directory of its user on any disk, but not to the system', (name) => {
+  const unit = readFileSync(join(repositoryRoot, 'deploy', 'systemd', name), 'utf8');
+  expect(unit.match(/^ProtectSystem=.*/gm)).toEqual(['ProtectSystem=full']);
+});
+
+it.skipIf(process.platform !== 'linux' || process.getuid?.() !== 0)(
+  "the manual's commands give the backup's key to the unit's user, and to nobody else",
+  () => {
+    const cwd = mkdtempSync(join(tmpdir(), 'kontiki-unit-'));
+    onTestFinished(() => rmSync(cwd, { recursive: true }));
+    const page = readFileSync(join(repositoryRoot, 'docs', 'reference', 'service.md'), 'utf8')
+      .replaceAll('/etc/', `${cwd}/etc/`)
+      .replace(/(?<=--(?:owner|group) )kontiki/g, '65534');
+    const script = [
+      'chmod 755 . && mkdir -m 755 etc && umask 077',
+      'mkdir backup && touch backup/ca.crt backup/client.crt backup/client.key',
+      ...(page.match(/^ *install .*\/etc\/kontiki.*/gm) ?? []),
+    ];
+    execFileSync('sh', ['-ec', script.join('\n')], { cwd });
+    const files = page.match(/(?<=ETCDCTL_(?:CACERT|CERT|KEY)=).*/g) ?? [];
+    const readableBy = (id: number): readonly string[] =>
+      files.filter((file) => spawnSync('cat', [file], { cwd, uid: id, gid: id }).status === 0);
+    expect(readableBy(65534)).toHaveLength(3);
+    expect(readableBy(65533)).toEqual([]);
+  },
+);
 
 const analyze = findProgram('systemd-analyze', 'it comes with systemd');
 
