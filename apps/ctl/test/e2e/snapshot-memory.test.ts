@@ -23,7 +23,7 @@ it('snapshot save holds only a small part of the snapshot in memory', async () =
     await server.dispose();
   });
   for (let i = 0; i < SNAPSHOT_MIB; i++) {
-    ok(await client.kv.put({ key: Buffer.from(`key${i}`), value: Buffer.alloc(MIB, i) }));
+    await ok(client.kv.put({ key: Buffer.from(`key${i}`), value: Buffer.alloc(MIB, i) }));
   }
   const { stdout } = await promisify(execFile)(process.execPath, [
     `--import=data:text/javascript,${encodeURIComponent(METER)}`,
