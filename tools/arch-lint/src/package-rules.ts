@@ -192,6 +192,7 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       'commands/backup/run.ts',
       'commands/storage/open.ts',
       'commands/storage/snapshot-object.ts',
+      'commands/cluster/buffer-collector.ts',
       'commands/cluster/snapshot.ts',
       'commands/utilities/load.ts',
       'commands/additions/edit.ts',
