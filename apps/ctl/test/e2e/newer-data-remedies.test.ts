@@ -31,49 +31,60 @@ async function expectKeys(rig: RemedyRig, names: readonly string[], keys: Record
   }
 }
 
-it('the remedy keeps the writes of both sides if a majority runs on old copies', async () => {
-  await using rig = await RemedyRig.create();
-  const links = await startWithLinks(rig);
-  const directories = MAJORITY.map((name) => rig.member(name).dataDirectory);
-  const killMajority = (): Promise<unknown> => Promise.all(MAJORITY.map((name) => rig.member(name).kill()));
-  await rig.ctl('m1', 'put', 'config', 'old');
-  await killMajority();
-  for (const directory of directories) cpSync(directory, `${directory}.copy`, { recursive: true });
-  await rig.start(MAJORITY);
-  await rig.member('m3').ready();
-  for (let i = 1; i <= 50; i++) await rig.ctl('m3', 'put', 'config', `new${i}`);
-  await killMajority();
-  for (const directory of directories) {
-    rmSync(directory, { recursive: true });
-    renameSync(`${directory}.copy`, directory);
-  }
-  // If it were connected, m3 would notice the difference, and stop.
-  for (const name of MAJORITY) links.setBoth(name, 'm3', { refuse: true });
-  await rig.start(MAJORITY);
-  await rig.ctl('m1', 'put', 'later', '1');
+it.for([
+  { kept: 'm3', config: 'new50' },
+  { kept: 'm1', config: 'old' },
+])(
+  'the remedy keeps the keys of both sides if a majority runs on old copies, and $kept is chosen',
+  async ({ kept, config }) => {
+    await using rig = await RemedyRig.create();
+    const links = await startWithLinks(rig);
+    const directories = MAJORITY.map((name) => rig.member(name).dataDirectory);
+    const killMajority = (): Promise<unknown> => Promise.all(MAJORITY.map((name) => rig.member(name).kill()));
+    await rig.ctl('m1', 'put', 'config', 'old');
+    await killMajority();
+    for (const directory of directories) cpSync(directory, `${directory}.copy`, { recursive: true });
+    await rig.start(MAJORITY);
+    await rig.member('m3').ready();
+    for (let i = 1; i <= 50; i++) await rig.ctl('m3', 'put', 'config', `new${i}`);
+    await rig.ctl('m3', 'put', 'missed', '1');
+    await killMajority();
+    for (const directory of directories) {
+      rmSync(directory, { recursive: true });
+      renameSync(`${directory}.copy`, directory);
+    }
+    // If it were connected, m3 would notice the difference, and stop.
+    for (const name of MAJORITY) links.setBoth(name, 'm3', { refuse: true });
+    await rig.start(MAJORITY);
+    await rig.ctl('m1', 'put', 'later', '1');
 
-  const finding = await rig.finding('ahead-of-leader');
-  expect(finding.remedy[0]!.text).toMatch(/connections of m3 only after .* aside/);
-  await rig.follow(finding, {
-    conditions: /keep the data of m3/,
-    async beforeStep(text) {
-      if (/start all members/.test(text)) links.heal();
-    },
-  });
-  await expectKeys(rig, ALL, { config: 'new50', later: '1' });
-});
+    const finding = await rig.finding('ahead-of-leader');
+    expect(finding.remedy[0]!.text).toMatch(/connections of m3 only after .* aside/);
+    await rig.follow(finding, {
+      conditions: new RegExp(`keep the data of ${kept}`),
+      async beforeStep(text) {
+        if (/start all members|add m3 again/i.test(text)) links.heal();
+      },
+    });
+    await expectKeys(rig, ALL, { config, later: '1', missed: '1' });
+  },
+);
 
-/** Runs the commands of the guide, which calls the other member m1. */
+/** Runs the commands that the guide links to. They require that the cluster is stopped or out of reach. */
 async function exportByGuide(rig: RemedyRig, guide: string, name: string): Promise<void> {
-  const page = readFileSync(new URL(`../../../../${guide.split('#')[0]}`, import.meta.url), 'utf8');
+  const url = new URL(`../../../../${guide}`, import.meta.url);
+  const [, link] = /temporary member.*?\]\((.*?)\)/.exec(readFileSync(url, 'utf8'))!;
+  const page = readFileSync(new URL(link!, url), 'utf8');
   const blocks = [...page.matchAll(/```sh\n(.*?)```/gs)].map(([, block]) => block!);
   const [client, peer] = await freePorts(2);
   const script = blocks
     .filter((block) => block.includes('rescued.data'))
     .join('')
     .replace(/61379|61380/g, (port) => String(port === '61379' ? client : peer))
-    .replaceAll('m1.data', rig.member(name).dataDirectory);
-  await rig.shell(`stop_member() { :; }\n${script}`);
+    .replaceAll('DATA_DIR', rig.member(name).dataDirectory);
+  await rig.member('m1').stop();
+  await rig.shell(script);
+  await rig.start(['m1'], '--force-new-cluster');
 }
 
 it('the remedy recovers the missing keys, and overwrites none, if the wrong member was forced', async () => {
@@ -84,6 +95,8 @@ it('the remedy recovers the missing keys, and overwrites none, if the wrong memb
   await rig.member('m1').stop();
   await rig.member('m2').ready();
   await rig.ctl('m2', 'put', 'missed', '1');
+  // The write is in its WAL, and not yet in its database.
+  await rig.member('m2').kill();
   await rig.start(['m1'], '--force-new-cluster');
   await rig.ctl('m1', 'put', 'config', 'forced');
   await expect.poll(() => rig.running).toEqual(['m1']);

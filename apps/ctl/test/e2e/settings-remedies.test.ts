@@ -132,3 +132,66 @@ it.skipIf(!HAS_IPV6)('the remedies close an open client port', async () => {
     expect(rules.join()).not.toMatch(/open-access|plaintext-clients|mismatch/);
   }, PATIENCE);
 });
+
+it('the advice on memory and on the number of voters ends its findings, and keeps the data', async () => {
+  await using rig = await RemedyRig.create();
+  rig.plan('m1', 'm2');
+  await rig.start(['m1', 'm2'], '--memory-budget=128MiB');
+  // Long keys fill the index quickly.
+  let keys = 0;
+  for (let refusal = ''; !refusal.includes('memory'); ) {
+    const body = JSON.stringify({ key: btoa(String(keys).padEnd(500_000, 'k')) });
+    const response = await fetch(`${rig.member('m1').clientUrl}/v3/kv/put`, { method: 'POST', body });
+    refusal = await response.text();
+    if (response.ok) keys++;
+  }
+
+  const findings = await rig.findings(['low-memory', 'even-voters']);
+  expect(textOf(findings.get('low-memory')!)).toContain('more memory');
+  for (const name of rig.running) {
+    await rig.member(name).stop();
+    await rig.start([name], '--memory-budget=512MiB');
+  }
+  expect(textOf(findings.get('even-voters')!)).toBe('Add another member');
+  rig.join('m3', await rig.changeMembers(`kontikictl member add m3 --peer-urls=${rig.member('m3').peerUrl}`));
+  await rig.member('m3').ready();
+
+  await rig.ctl('m1', 'put', 'new', 'key');
+  expect([...(await rig.findings([])).keys()].join()).not.toMatch(/low-memory|even-voters/);
+  expect(await rig.ctl('m3', 'get', '', '--prefix', '--count-only', '-w', 'fields')).toContain(`"Count" : ${keys + 1}`);
+});
+
+it('the advice on expiring and invalid certificate files ends its findings without a restart', async () => {
+  await using rig = await RemedyRig.create();
+  const [member, authority] = [rig.member('m1'), await Authority.create('test')];
+  const save = (file: string, text: string): void =>
+    writeFileSync(`${member.directory}/${file}`, text, { mode: 0o600 });
+  const issue = async (commonName: string, fromMs: number, untilMs: number): Promise<void> => {
+    const { cert, key } = await authority.issue({ commonName, addresses: ['127.0.0.1'], fromMs, untilMs });
+    save('cert', cert);
+    save('key', key);
+  };
+  const [url, day] = [`https://${member.endpoint}`, 86_400_000];
+  const flags = [`--endpoints=${url}`, `--cacert=${member.directory}/ca`, '--command-timeout=30s'];
+  const ctl = async (...args: readonly string[]): Promise<string> => (await runInProcess([...flags, ...args])).stdout;
+  const doctor = (): Promise<string> => ctl('doctor', '-w', 'json');
+  save('ca', authority.certificate);
+  await issue('last-year', -365 * day, day);
+  rig.plan('m1');
+  member.launch([
+    '--cert-file=cert',
+    '--key-file=key',
+    `--listen-client-urls=${url}`,
+    `--advertise-client-urls=${url}`,
+  ]);
+  await expect.poll(() => ctl('put', 'config', 'kept'), PATIENCE).toBe('OK\n');
+
+  const { findings } = JSON.parse(await doctor()) as Diagnosis;
+  const { remedy } = findings.find(({ evidence }) => evidence.join().includes('last-year'))!;
+  expect(await ctl(...remedy[0]!.invocation!.argv.slice(1))).toMatch(/renew/i);
+  save('cert', 'an interrupted copy');
+  await expect.poll(doctor, PATIENCE).toContain('certificate-files');
+  await issue('this-year', -day, 365 * day);
+  await expect.poll(doctor, PATIENCE).not.toMatch(/certificate-files|last-year/);
+  expect(await ctl('get', 'config')).toBe('config\nkept\n');
+});

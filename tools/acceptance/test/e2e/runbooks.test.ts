@@ -83,6 +83,7 @@ describe.skipIf(prometheus === undefined || process.platform !== 'linux')('the r
     const [count, address] = (await rig.shell(script)).trim().split(/\s+/);
     expect(address).toBe('127.0.0.1');
     expect(Number(count)).toBeGreaterThanOrEqual(leaked.length);
+    await rig.diagnoses('open-files');
     for (const client of leaked) client.close();
     await rig.ends('KontikiFileDescriptors');
   });
@@ -128,10 +129,14 @@ describe.skipIf(prometheus === undefined || process.platform !== 'linux')('the r
     await rig.write(m1);
 
     const runbook = (await rig.fires(TROUBLE, `${on(m2)}, kind="low_space"`)).linkAfter('`low_space`');
-    const setup = `data='${data}' larger='${larger}'; stop_member() { :; }; start_member() { exit; }\n`;
-    expect(await rig.shell(setup + runbook.block('df -h'))).toContain('100%');
+    // The guide's member is m1, on another machine.
+    const setup = `larger='${larger}'; stop() { :; }; start() { exit; }; ssh() { sh -c "$2"; }\n`;
+    const run = (words: string): Promise<string> => rig.shell(setup + runbook.block(words).replaceAll('m1.data', data));
+    await rig.shell(`mkdir -p cluster/m1 && echo 'data-dir: ${data}' > cluster/m1/config.yml`);
+    expect(await run('df -h')).toContain('100%');
     await m2.stop();
-    await rig.shell(setup + runbook.block('cp -a'));
+    await run('cp -a');
+    expect(await rig.shell('cat cluster/m1/config.yml')).toBe(`data-dir: ${larger}\n`);
     await m2.process.startAgain();
     await rig.ends(TROUBLE);
   });
