@@ -1,17 +1,11 @@
-import { readFileSync } from 'node:fs';
-import { buildId, bundled, preset } from '@kontiki-tools/build/tsup';
+import { bundled, ctlConstants, preset } from '@kontiki-tools/build/tsup';
 import type { Options } from 'tsup';
 
 export default {
   ...preset('src/main.ts'),
   // Its own packages are part of it, each once: that is what makes it start quickly.
   ...bundled,
-  define: {
-    KONTIKICTL_BUILD: JSON.stringify({
-      version: JSON.parse(readFileSync('package.json', 'utf8')).version,
-      id: buildId(['ctl']),
-    }),
-  },
+  define: ctlConstants(),
   external: [
     ...['@aws-sdk/client-s3', '@smithy/core', 'age-encryption', 'cli-progress', 'cli-table3', 'yaml'],
     ...['agent-base', 'http-proxy-agent', 'https-proxy-agent'],

@@ -1,5 +1,5 @@
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { buildId, bundled, inlineBcrypt, preset, writeEntryPoints } from '@kontiki-tools/build/tsup';
+import { bundled, inlineBcrypt, preset, serverConstants, writeEntryPoints } from '@kontiki-tools/build/tsup';
 import type { Options } from 'tsup';
 
 /** Removes the references to source maps, which are built for profiles but not published. */
@@ -44,13 +44,7 @@ const server: Options = {
   // `ws` is CommonJS, whose `require` fails in bundles that are ES modules. So it is part of the build.
   noExternal: [/^@kontiki\//, 'ws'],
   footer: { js: `/*! May contain ws.\n${readFileSync('node_modules/ws/LICENSE', 'utf8')}*/` },
-  define: {
-    KONTIKI_BUILD: JSON.stringify(buildId(['server', 'console'])),
-    'import.meta.url': 'moduleUrl',
-    // Native additions of `ws`, which are not installed.
-    'process.env.WS_NO_BUFFER_UTIL': '"1"',
-    'process.env.WS_NO_UTF_8_VALIDATE': '"1"',
-  },
+  define: { ...serverConstants(), 'import.meta.url': 'moduleUrl' },
   esbuildPlugins: [inlineBcrypt],
   plugins: [withoutMapReferences],
   async onSuccess() {

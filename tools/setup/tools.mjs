@@ -44,11 +44,13 @@ export const TOOLS = {
   Build: [
     script('generate', 'packages/proto', 'generate the code for the .proto files', 'installed'),
     program('turbo', ['turbo', 'run'], 'run tasks of single packages'),
+    script('executable', 'tools/build', 'build kontikid and kontikictl as executables that contain Node'),
     script('sbom', 'tools/build', 'print a software bill of materials', 'installed'),
   ],
   Releases: [
     script('release:rehearse', 'tools/acceptance', 'run the release workflow against a local registry', 'installed'),
     program('release:version', ['node', 'tools/compat/src/releases/set-version.mjs'], 'set the next version'),
+    script('release:package', 'tools/build', 'pack the executables as an archive and a Debian package', 'installed'),
     script('release:record', 'tools/compat', 'record the data, exports and flags of a release'),
     program('release:reproduce', ['node', 'tools/compat/src/releases/reproduce.mjs'], 'check that builds are equal'),
   ],

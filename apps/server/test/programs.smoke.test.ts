@@ -6,11 +6,12 @@ import { Cluster, repositoryRoot } from '@kontiki-tools/harness';
 import { expect, it, onTestFinished } from 'vitest';
 
 async function kontikictl(endpoint: string, ...args: string[]) {
-  const program = join(repositoryRoot, 'apps/ctl/bin/kontikictl.js');
+  const standalone = process.env['KONTIKI_CTL'];
+  const script = standalone ? [] : [join(repositoryRoot, 'apps/ctl/bin/kontikictl.js')];
   const flags = [`--endpoints=${endpoint}`, '--dial-timeout=1m', '--command-timeout=1m'];
   // The user's own settings are for another cluster.
   const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(ETCD|KONTIKI)CTL_/.test(name)));
-  return (await promisify(execFile)(process.execPath, [program, ...flags, ...args], { env })).stdout;
+  return (await promisify(execFile)(standalone || process.execPath, [...script, ...flags, ...args], { env })).stdout;
 }
 
 it('three built members keep their keys and a watch when the leader is killed, and then all of them', async () => {

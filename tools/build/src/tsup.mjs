@@ -2,8 +2,8 @@
 // What the packages' tsup.config.ts share. It is JavaScript, because Node 20 loads it without a compiler.
 import { writeEntryPoints } from './entry-points.mjs';
 
-export { buildId } from './build-id.mjs';
 export { copyIntoFallback, writeCommonJs } from './commonjs.mjs';
+export { ctlConstants, serverConstants } from './constants.mjs';
 export { inlineBcrypt } from './inline-bcrypt.mjs';
 export { writeEntryPoints };
 

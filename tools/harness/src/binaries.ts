@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { accessSync, constants, existsSync } from 'node:fs';
+import { accessSync, closeSync, constants, existsSync, openSync, readSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -88,8 +88,8 @@ export function findEtcdctl(etcd?: string, env: NodeJS.ProcessEnv = process.env)
 }
 
 /**
- * Finds the built server: the `main.js` that `$KONTIKI_SERVER` names (to compare two builds), else the one of this
- * repository. @returns undefined if it is not built
+ * Finds the built server: the `main.js` or standalone executable that `$KONTIKI_SERVER` names, else the `main.js` of
+ * this repository. @returns undefined if it is not built
  */
 export function findKontiki(env: NodeJS.ProcessEnv = process.env): string | undefined {
   const configured = nonEmpty(env['KONTIKI_SERVER']);
@@ -123,7 +123,7 @@ export function findHelm(env: NodeJS.ProcessEnv = process.env): string | undefin
 export interface ProgramOptions {
   /** The path of etcd; default: see {@link findEtcd}. */
   readonly etcd?: string | undefined;
-  /** The path of Kontiki's `main.js`; default: see {@link findKontiki}. */
+  /** The path of Kontiki's `main.js` or standalone executable; default: see {@link findKontiki}. */
   readonly kontiki?: string;
   /** The Node binary that runs Kontiki; default: that of this process. */
   readonly node?: string;
@@ -142,8 +142,20 @@ export function programOf(kind: ServerKind, options: ProgramOptions = {}): Progr
   }
   const main = options.kontiki ?? findKontiki();
   if (main === undefined) throw new Error('Kontiki is not built: run npm run build');
-  if (options.isExecutable) return { kind, command: main, leading: [] };
+  if (options.isExecutable || isStandalone(main)) return { kind, command: main, leading: [] };
   return { kind, command: options.node ?? process.execPath, leading: [main] };
+}
+
+/** Whether a file is a Linux binary, as the standalone executables are. */
+function isStandalone(path: string): boolean {
+  if (!executable(path)) return false;
+  const [file, magic] = [openSync(path, 'r'), Buffer.alloc(4)];
+  try {
+    readSync(file, magic);
+    return magic.toString('latin1') === '\x7fELF';
+  } finally {
+    closeSync(file);
+  }
 }
 
 /** The folders searched, in order: built by `tools/setup/install-etcd.sh`, unpacked by it, PATH. */
