@@ -27,6 +27,36 @@ jobs:
           name: packages
           path: dist/packages/*.tgz
           if-no-files-found: error
+  # Each architecture has its own runner, because the code cache is made by running the Node binary.
+  executables:
+    strategy:
+      matrix:
+        include:
+          - { arch: amd64, runner: ubuntu-24.04 }
+          - { arch: arm64, runner: ubuntu-24.04-arm }
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 30
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with: { persist-credentials: false }
+      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
+        with: { node-version: 24, package-manager-cache: false }
+      - run: npm run tool -- executable
+      - run: npm run tool -- release:package
+      - name: Run the smoke test on the programs in the archive
+        env:
+          ARCH: ${{ matrix.arch }}
+        run: |
+          name=kontiki-$GITHUB_REF_NAME-linux-$ARCH
+          tar --extract --file "dist/release/$name.tar.gz" --directory dist
+          KONTIKI_SERVER="$PWD/dist/$name/kontikid" KONTIKI_CTL="$PWD/dist/$name/kontikictl" npm test -- programs.smoke
+      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        with:
+          name: linux-${{ matrix.arch }}
+          path: dist/release/*
+          if-no-files-found: error
   # Pushes nothing: the image and the chart are artifacts of the run.
   image-and-chart:
     runs-on: ubuntu-24.04
@@ -55,7 +85,7 @@ jobs:
           path: dist/deploy
           if-no-files-found: error
   publish:
-    needs: [test, pack, image-and-chart]
+    needs: [test, pack, executables, image-and-chart]
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     environment: release
@@ -77,3 +107,24 @@ jobs:
           registry=$(npm config get registry)
           [ -z "$NPM_TOKEN" ] || npm config set "${registry#*:}:_authToken" "$NPM_TOKEN"
           node tools/build/src/publish.mjs dist/packages "$GITHUB_REF_NAME"
+  # Has the right to write to the repository, so it runs none of its code.
+  github-release:
+    needs: [publish]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
+        with: { pattern: linux-*, path: artifacts }
+      - env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          mkdir assets && cd assets
+          mv ../artifacts/*/kontiki* .
+          cat ../artifacts/*/SHA256SUMS > SHA256SUMS
+          sha256sum --check SHA256SUMS
+          case $GITHUB_REF_NAME in *-*) prerelease=true ;; *) prerelease=false ;; esac
+          files=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_REF_NAME
+          gh release create "$GITHUB_REF_NAME" ./* --repo "$GITHUB_REPOSITORY" --verify-tag --prerelease="$prerelease" \
+            --notes "See the [changelog]($files/CHANGELOG.md) and [how to install]($files/docs/install.md)."

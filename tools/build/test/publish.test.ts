@@ -81,5 +81,6 @@ it('a tag is published only after all tests have passed', () => {
   );
   expect(release.jobs.test?.uses).toBe('./.github/workflows/test.yml');
   expect(test.on).toHaveProperty('workflow_call');
-  expect(release.jobs.publish.needs).toEqual(expect.arrayContaining(['test', 'image-and-chart']));
+  expect(release.jobs.publish.needs).toEqual(expect.arrayContaining(['test', 'executables', 'image-and-chart']));
+  expect(release.jobs['github-release'].needs).toContain('publish');
 });

@@ -12,6 +12,7 @@ import { inEmptyProject } from '../installation.js';
 import { checkSession } from '../matrix/checks.js';
 import { readQuickStart } from '../quick-start.js';
 import { LoopbackRegistry } from '../registry.js';
+import { releaseExecutables } from './executables.js';
 import { InstalledCluster } from './installed-cluster.js';
 import { shell, WorkflowRun } from './workflow.js';
 
@@ -54,6 +55,8 @@ try {
   );
   const second = tagAndPack();
   console.log(`${second.version}: ${publish(second.run).length} packages have a new version`);
+  releaseExecutables(second.run, { version: second.version, folder: join(folder, 'github'), env: developer });
+  console.log('the archive passes the smoke test, and is released with the Debian package and their checksums');
   await runExamples();
   console.log('each package is installed by its name, and prints what its README says');
   const writes = await cluster.upgrade();

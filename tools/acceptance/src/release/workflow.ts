@@ -12,6 +12,11 @@ interface Step {
   readonly env?: Readonly<Record<string, string>>;
 }
 
+type JobName = 'pack' | 'executables' | 'publish' | 'github-release';
+
+/** Of a job's matrix, only this machine's architecture runs. */
+export const ARCHITECTURE: string = process.arch === 'x64' ? 'amd64' : process.arch;
+
 export interface JobOptions {
   /** That of the machine. */
   readonly env: NodeJS.ProcessEnv;
@@ -40,8 +45,9 @@ export class WorkflowRun {
   }
 
   /** Runs a job in an empty folder. @returns what its commands print @throws Error with that if one fails */
-  job(name: 'pack' | 'publish', { env: machine, secrets = {} }: JobOptions): string {
-    const { jobs } = parse(readFileSync(join(this.#repository, '.github', 'workflows', 'release.yml'), 'utf8'));
+  job(name: JobName, { env: machine, secrets = {} }: JobOptions): string {
+    const workflow = readFileSync(join(this.#repository, '.github', 'workflows', 'release.yml'), 'utf8');
+    const { jobs } = parse(workflow.replace(/\$\{\{ matrix\.arch \}\}/g, ARCHITECTURE));
     const workspace = mkdtempSync(join(this.#folder, `${name}-`));
     const env = { ...machine, ...REPOSITORY, CI: 'true', GITHUB_REF_NAME: this.#tag };
     let printed = '';
@@ -75,7 +81,8 @@ export class WorkflowRun {
         }
         return;
       case 'actions/download-artifact':
-        cpSync(artifact, path, { recursive: true });
+        if (inputs['pattern'] === undefined) cpSync(artifact, path, { recursive: true });
+        else shell(`mkdir -p '${path}' && cp -R ${inputs['pattern']} '${path}'`, dirname(artifact), env);
         return;
       default:
         throw new Error(`the rehearsal does not know the action ${uses}: add it here`);

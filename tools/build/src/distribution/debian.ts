@@ -1,0 +1,82 @@
+import { execFileSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { LICENSES_FILE } from '../executable/licenses.js';
+import { PROGRAMS } from '../executable/programs.js';
+import { root } from '../workspace.mjs';
+import type { Release } from './release.js';
+import { StagingFolder } from './staging-folder.js';
+
+/** The shared libraries of the official Node binaries, other than glibc's, with their Debian packages. */
+const LIBRARY_PACKAGES: Readonly<Record<string, string>> = {
+  'libatomic.so.1': 'libatomic1',
+  'libgcc_s.so.1': 'libgcc-s1',
+  'libstdc++.so.6': 'libstdc++6',
+};
+const GLIBC = /^(lib(c|dl|m|pthread|rt)\.so|ld-linux)/;
+
+export interface DebianOptions {
+  /** The folder to write to. */
+  readonly output: string;
+  /** As `NAME <ADDRESS>`. */
+  readonly maintainer: string;
+}
+
+/** Writes the package from the templates in deploy/debian. It has none of etcd's names. @returns its file name */
+export function writeDebianPackage(release: Release, { output, maintainer }: DebianOptions): string {
+  const { executables, version, architecture, units } = release;
+  const files = contentsOf(release);
+  const users = [...units.values()].flatMap((text) => /^User=(.+)/m.exec(text)?.[1] ?? []);
+  const values: Readonly<Record<string, string>> = {
+    // With a tilde, a prerelease sorts before its release.
+    VERSION: version.replaceAll('-', '~'),
+    ARCHITECTURE: architecture,
+    MAINTAINER: maintainer,
+    SIZE: String(files.reduce((kibibytes, [, { length }]) => kibibytes + Math.ceil(length / 1024), 0)),
+    LIBRARIES: librariesOf(join(executables, 'kontikid')).join(', '),
+    UNITS: [...units.keys()].join(' '),
+    USERS: [...new Set(users)].join(' '),
+  };
+  const template = (name: string): string =>
+    readFileSync(join(root, 'deploy', 'debian', name), 'utf8').replace(/@([A-Z]+)@/g, (_, key) => values[key]!);
+  const sums = files.map(([path, content]) => `${createHash('md5').update(content).digest('hex')}  ${path}\n`);
+
+  using staging = new StagingFolder();
+  for (const [path, content, mode] of files) staging.write(path, content, mode);
+  for (const script of ['postinst', 'prerm', 'postrm']) staging.write(`DEBIAN/${script}`, template(script), 0o755);
+  staging.write('DEBIAN/control', template('control'));
+  staging.write('DEBIAN/md5sums', sums.join(''));
+  const name = `kontiki_${version}_${architecture}.deb`;
+  // Debian 11 cannot read zstd, which is Ubuntu's default, and xz takes minutes.
+  execFileSync('dpkg-deb', ['--root-owner-group', '-Zgzip', '-z6', '--build', staging.path, join(output, name)]);
+  return name;
+}
+
+type File = readonly [path: string, content: string | Uint8Array, mode?: number];
+
+function contentsOf({ executables, units }: Release): readonly File[] {
+  // systemd would prefer a program of the same name in /usr/local/bin.
+  const withPaths = (unit: string): string => unit.replace(/^(Exec\w+=[-+!]*)(?=kontiki)/gm, '$1/usr/bin/');
+  // In one file, because minimal images drop all other documentation.
+  const licenses = [join(root, 'LICENSE'), join(executables, LICENSES_FILE)].map((path) => readFileSync(path, 'utf8'));
+  return [
+    ...PROGRAMS.map(({ name }): File => [`usr/bin/${name}`, readFileSync(join(executables, name)), 0o755]),
+    ...[...units].map(([name, text]): File => [`usr/lib/systemd/system/${name}`, withPaths(text)]),
+    ['usr/share/doc/kontiki/copyright', licenses.join('\nThe programs contain the following works of others.\n\n')],
+  ];
+}
+
+/** The packages that an executable needs. dpkg-shlibdeps would ask for the versions of the build machine's release. */
+function librariesOf(executable: string): readonly string[] {
+  const options = { encoding: 'utf8', maxBuffer: 2 ** 26 } as const;
+  const headers = execFileSync('readelf', ['--dynamic', '--version-info', '--wide', executable], options);
+  const minor = Math.max(...new Set(headers.match(/(?<=GLIBC_2\.)\d+/g)?.map(Number)));
+  const needed = [...headers.matchAll(/\(NEEDED\).*\[(.+)\]/g)].map(([, name]) => name!);
+  const others = needed.filter((name) => !GLIBC.test(name));
+  const unknown = others.find((name) => LIBRARY_PACKAGES[name] === undefined);
+  if (unknown !== undefined || minor < 0) {
+    throw new Error(`${executable} needs ${unknown ?? 'no glibc'}: build it with a Node binary from nodejs.org`);
+  }
+  return [`libc6 (>= 2.${minor})`, ...others.map((name) => LIBRARY_PACKAGES[name]!)];
+}
