@@ -56,8 +56,8 @@ export function writeDebianPackage(release: Release, { output, maintainer }: Deb
 type File = readonly [path: string, content: string | Uint8Array, mode?: number];
 
 function contentsOf({ executables, units }: Release): readonly File[] {
-  // systemd would prefer a program of the same name in /usr/local/bin.
-  const withPaths = (unit: string): string => unit.replace(/^(Exec\w+=[-+!]*)(?=kontiki)/gm, '$1/usr/bin/');
+  // systemd would prefer a program of the same name in /usr/local/bin. The comment on that search is dropped.
+  const withPaths = (unit: string): string => unit.replace(/^(?:#.*\n)*(Exec\w+=[-+!]*)(?=kontiki)/gm, '$1/usr/bin/');
   // In one file, because minimal images drop all other documentation.
   const licenses = [join(root, 'LICENSE'), join(executables, LICENSES_FILE)].map((path) => readFileSync(path, 'utf8'));
   return [
