@@ -13,7 +13,8 @@ export interface FileLoad {
 }
 
 const REQUIRE = "process.getBuiltinModule('node:module').createRequire(import.meta.url)";
-const BCRYPT = relative(root, createRequire(join(root, 'packages/auth/package.json')).resolve('bcryptjs'));
+const requireInAuth = createRequire(join(root, 'packages/auth/package.json'));
+const BCRYPT = relative(root, requireInAuth.resolve('bcryptjs'));
 
 /** By module. */
 export const FILE_LOADS: Readonly<Record<string, FileLoad>> = {
