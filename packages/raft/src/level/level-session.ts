@@ -88,6 +88,7 @@ export class LevelSession {
         const changes = entries.map(([key]) => ({ key, value: undefined }));
         this.#check();
         await this.writes.add(encodeWrite({ requirements: [], changes }), signal, true).catch(ignoreUnknownResult);
+        this.#limits.clearedMs = this.#limits.clock.monotonic();
         remaining -= entries.length;
       }
     } finally {

@@ -5,6 +5,8 @@ import { onAbort } from '../node/on-abort.js';
 export interface CallLimits {
   readonly clock: Clock;
   readonly timeoutMs: number;
+  /** The monotonic time at which a `clear` last finished a batch. The timeouts of calls behind it count from then. */
+  clearedMs?: number;
 }
 
 /** The result of a call. It rejects at its timeout or signal, whatever the call is waiting for. */
@@ -14,18 +16,19 @@ export class LimitedCall<T> {
   /** Whether the call may take effect even if it fails. */
   isSent = false;
   readonly #result: Deferred<T> = new Deferred();
-  readonly #timer: Timer | undefined;
   readonly #removeListener: (() => void) | undefined;
   readonly #onSettled: () => void;
+  #timer: Timer | undefined;
 
   /** @throws the reason of a signal that has already aborted */
-  constructor({ clock, timeoutMs }: CallLimits, signal: AbortSignal | undefined, onSettled: () => void) {
+  constructor(limits: CallLimits, signal: AbortSignal | undefined, onSettled: () => void) {
+    const { clock, timeoutMs } = limits;
     this.#onSettled = onSettled;
     if (signal) {
       signal.throwIfAborted();
       this.#removeListener = onAbort(signal, () => this.reject(signal.reason));
     }
-    if (timeoutMs !== Number.POSITIVE_INFINITY) this.#timer = clock.after(timeoutMs, () => this.#timeOut(timeoutMs));
+    if (timeoutMs !== Number.POSITIVE_INFINITY) this.#timer = clock.after(timeoutMs, () => this.#timeOut(limits));
   }
 
   get promise(): Promise<T> {
@@ -43,7 +46,13 @@ export class LimitedCall<T> {
     this.#settle();
   }
 
-  #timeOut(timeoutMs: number): void {
+  #timeOut(limits: CallLimits): void {
+    const { clock, timeoutMs, clearedMs = Number.NEGATIVE_INFINITY } = limits;
+    const remainingMs = clearedMs + timeoutMs - clock.monotonic();
+    if (remainingMs > 0) {
+      this.#timer = clock.after(Math.ceil(remainingMs), () => this.#timeOut(limits));
+      return;
+    }
     const reason = this.isSent
       ? 'it may still take effect'
       : 'no leader has answered, or earlier calls have not finished';

@@ -46,6 +46,20 @@ it('clears after earlier writes and before later ones', async () => {
   expect(await cluster.wait(db.iterator().all())).toEqual([['later', 'new']]);
 });
 
+it.each([
+  { hasQuorum: true, failures: 0 },
+  { hasQuorum: false, failures: 3 },
+])('lets calls wait behind a long clear only while it progresses: %o', async ({ hasQuorum, failures }) => {
+  const [, db] = await cluster.start({ timeoutMs: 2000 });
+  await cluster.wait(db.batch(Array.from({ length: 10_000 }, (_, i) => ({ type: 'put', key: `${i}`, value: '' }))));
+  cluster.delaysOf = () => [100];
+  const calls = Promise.allSettled([db.clear(), db.clear({ gte: 'z' }), db.put('9999', 'new')]);
+  await cluster.advance(2200);
+  if (!hasQuorum) cluster.isolated.add(db.node.id);
+  expect((await cluster.wait(calls, 10_000)).filter(({ status }) => status === 'rejected')).toHaveLength(failures);
+  if (hasQuorum) expect(await cluster.wait(db.iterator().all())).toEqual([['9999', 'new']]);
+});
+
 it('finishes writes that reach their member within a snapshot', async () => {
   const [leader, db] = await cluster.start({
     snapshotEveryEntries: 5,
