@@ -1,5 +1,5 @@
 /** Doctor's remedies for a member that has newer data than the working cluster. */
-import { cpSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { freePorts, Links, PeerProxy } from '@kontiki-tools/harness';
 import { expect, it, onTestFinished } from 'vitest';
 import { RemedyRig } from '../remedy-rig.js';
@@ -66,14 +66,20 @@ it.for([
         if (/start all members|add m3 again/i.test(text)) links.heal();
       },
     });
+    if (kept === 'm1') {
+      // Without a leader m3 could not export its keys, so the remedy leaves them in a copy.
+      const copy = readdirSync(rig.directory).find((name) => name.endsWith('.copy'))!;
+      await exportByGuide(rig, finding.guide!, copy);
+      await rig.shell('kontikictl kv import rescued.json --skip-existing --skip-leased');
+    }
     await expectKeys(rig, ALL, { config, later: '1', missed: '1' });
   },
 );
 
 /** Runs the commands that the guide links to. They require that the cluster is stopped or out of reach. */
-async function exportByGuide(rig: RemedyRig, guide: string, name: string): Promise<void> {
+async function exportByGuide(rig: RemedyRig, guide: string, directory: string, ...flags: string[]): Promise<void> {
   const url = new URL(`../../../../${guide}`, import.meta.url);
-  const [, link] = /temporary member.*?\]\((.*?)\)/.exec(readFileSync(url, 'utf8'))!;
+  const [, link] = /\[(?:temporary member|export the keys).*?\]\((.*?)\)/.exec(readFileSync(url, 'utf8'))!;
   const page = readFileSync(new URL(link!, url), 'utf8');
   const blocks = [...page.matchAll(/```sh\n(.*?)```/gs)].map(([, block]) => block!);
   const [client, peer] = await freePorts(2);
@@ -81,10 +87,11 @@ async function exportByGuide(rig: RemedyRig, guide: string, name: string): Promi
     .filter((block) => block.includes('rescued.data'))
     .join('')
     .replace(/61379|61380/g, (port) => String(port === '61379' ? client : peer))
-    .replaceAll('DATA_DIR', rig.member(name).dataDirectory);
-  await rig.member('m1').stop();
+    .replaceAll('DATA_DIR', directory);
+  const { running } = rig;
+  await Promise.all(running.map((name) => rig.member(name).kill()));
   await rig.shell(script);
-  await rig.start(['m1'], '--force-new-cluster');
+  await rig.start(running, ...flags);
 }
 
 it('the remedy recovers the missing keys, and overwrites none, if the wrong member was forced', async () => {
@@ -108,7 +115,8 @@ it('the remedy recovers the missing keys, and overwrites none, if the wrong memb
     subject: 'm2',
     review: (preview) => previews.push(preview.match(/^[+!~] .*/gm)),
     async beforeStep(text) {
-      if (/as the guide describes/.test(text)) await exportByGuide(rig, finding.guide!, 'm2');
+      if (/as the guide describes/.test(text))
+        await exportByGuide(rig, finding.guide!, rig.member('m2').dataDirectory, '--force-new-cluster');
     },
   });
   expect(previews).toEqual([['! config', '+ missed']]);

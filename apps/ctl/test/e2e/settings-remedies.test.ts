@@ -146,13 +146,12 @@ it('the advice on memory and on the number of voters ends its findings, and keep
     if (response.ok) keys++;
   }
 
-  const findings = await rig.findings(['low-memory', 'even-voters']);
-  expect(textOf(findings.get('low-memory')!)).toContain('more memory');
+  expect(textOf(await rig.finding('low-memory'))).toContain('more memory');
   for (const name of rig.running) {
     await rig.member(name).stop();
     await rig.start([name], '--memory-budget=512MiB');
   }
-  expect(textOf(findings.get('even-voters')!)).toBe('Add another member');
+  expect(textOf(await rig.finding('even-voters'))).toBe('Add another member');
   rig.join('m3', await rig.changeMembers(`kontikictl member add m3 --peer-urls=${rig.member('m3').peerUrl}`));
   await rig.member('m3').ready();
 
