@@ -157,9 +157,12 @@ describe.skipIf(prometheus === undefined || process.platform !== 'linux')('the r
   it('a file of a member is damaged', async () => {
     const value = Buffer.from('a value that will be damaged');
     await ok(m3.client.kv.put({ key, value }));
-    await ok(m3.client.maintenance.defragment({}));
     const database = join(m3.process.dataDirectory, 'member/snap/kontiki-db');
-    for (const path of readdirSync(database).map((name) => join(database, name))) {
+    const before = readdirSync(database);
+    await ok(m3.client.maintenance.defragment({}));
+    // Only the files that the defragmentation has written: the others are being removed.
+    for (const name of readdirSync(database).filter((each) => /^\w+-.*\.kvs$/.test(each) && !before.includes(each))) {
+      const path = join(database, name);
       const bytes = readFileSync(path);
       if (!bytes.includes(value)) continue;
       bytes[bytes.indexOf(value)]! ^= 1;
