@@ -9,7 +9,7 @@ type Method = (...args: unknown[]) => Promise<unknown>;
 
 /**
  * Makes the calls of a database and its sublevels honour their signal while it opens, which takes a standby
- * indefinitely. `AbstractLevel` does that only for iterators.
+ * indefinitely.
  */
 export function abortDeferredCalls<K, V>(db: LevelStore<K, V>): void {
   const createSublevel: (...args: unknown[]) => LevelStore<K, V> = Object(db).sublevel.bind(db);
@@ -37,6 +37,23 @@ export function abortDeferredCalls<K, V>(db: LevelStore<K, V>): void {
     };
     replaceMethod(db, name, value);
   }
+  for (const name of ['iterator', 'keys', 'values']) closeWithoutWaiting(db, name);
+}
+
+/** An aborted iterator rejects only after it has closed, and `AbstractLevel` defers that until the database is open. */
+function closeWithoutWaiting<K, V>(db: LevelStore<K, V>, name: string): void {
+  const create: (options: unknown) => { _close(): Promise<void> } = Reflect.get(db, name).bind(db);
+  replaceMethod(db, name, (options) => {
+    const iterator = create(options);
+    if (db.status !== 'opening' || !(options as CallOptions | undefined)?.signal) return iterator;
+    const close = iterator._close.bind(iterator);
+    iterator._close = async () => {
+      if (db.status !== 'opening') return await close();
+      // No caller is left to get an error.
+      close().catch(() => {});
+    };
+    return iterator;
+  });
 }
 
 function replaceMethod(db: object, name: string, value: (...args: unknown[]) => unknown): void {

@@ -84,11 +84,11 @@ export class LevelSession {
       );
       for (let remaining = limit < 0 ? Number.POSITIVE_INFINITY : limit; remaining > 0; ) {
         const entries = await cursor.nextv(Math.min(remaining, CHUNK_ENTRIES));
+        this.#limits.clearedMs = this.#limits.clock.monotonic();
         if (entries.length === 0) return;
         const changes = entries.map(([key]) => ({ key, value: undefined }));
         this.#check();
         await this.writes.add(encodeWrite({ requirements: [], changes }), signal, true).catch(ignoreUnknownResult);
-        this.#limits.clearedMs = this.#limits.clock.monotonic();
         remaining -= entries.length;
       }
     } finally {

@@ -5,7 +5,7 @@ import { onAbort } from '../node/on-abort.js';
 export interface CallLimits {
   readonly clock: Clock;
   readonly timeoutMs: number;
-  /** The monotonic time at which a `clear` last finished a batch. The timeouts of calls behind it count from then. */
+  /** The monotonic time at which a `clear` last made progress. The timeouts of calls behind it count from then. */
   clearedMs?: number;
 }
 

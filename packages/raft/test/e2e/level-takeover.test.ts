@@ -14,7 +14,9 @@ it('the documented counter never repeats a count when its active process is froz
   const ports = await freePorts(3);
   const folder = mkdtempSync(join(tmpdir(), 'level-takeover-'));
   const [, example] = /```js\n([\s\S]*?)```/.exec(readFileSync(join(cwd, 'docs/level.md'), 'utf8'))!;
-  const code = example!.replace(/710([123])/g, (_, id) => `${ports[id - 1]}`).replaceAll('data/', `${folder}/`);
+  // The freeze outlasts the timeout of a write in flight.
+  const busy = example!.replace('await sleep(200);', '').replace('exclusive: true', '$&, timeoutMs: 800');
+  const code = busy.replace(/710([123])/g, (_, id) => `${ports[id - 1]}`).replaceAll('data/', `${folder}/`);
   const counts: string[] = [];
   let active: ChildProcess | undefined;
   const children = ['1', '2', '3'].map((id) => {

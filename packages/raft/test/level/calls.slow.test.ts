@@ -60,6 +60,14 @@ it.each([
   if (hasQuorum) expect(await cluster.wait(db.iterator().all())).toEqual([['9999', 'new']]);
 });
 
+it('completes many concurrent clears, also of empty ranges', async () => {
+  const [, db] = await cluster.start({ timeoutMs: 2000 });
+  await cluster.wait(db.sublevel('19').put('a', '1'));
+  cluster.delaysOf = () => [100];
+  await cluster.wait(Promise.all(Array.from({ length: 20 }, (_, i) => db.sublevel(`${i}`).clear())), 20_000);
+  expect(await cluster.wait(db.keys().all())).toEqual([]);
+});
+
 it('finishes writes that reach their member within a snapshot', async () => {
   const [leader, db] = await cluster.start({
     snapshotEveryEntries: 5,

@@ -92,9 +92,11 @@ it('the deferred calls of a standby honour their signal', async () => {
   const abort = new AbortController();
   const options: object = { signal: abort.signal };
   const calls = [standby.put('a', '1', options), standby.sublevel('s').put('a', '1', options)].map(outcomeOf);
+  const lists = [standby.iterator(options).all(), standby.sublevel('s').keys(options).all()].map(outcomeOf);
   const kept = standby.put('b', '1', { signal: new AbortController().signal } as object);
   abort.abort('aborted');
   expect(await cluster.wait(Promise.all(calls))).toEqual(['aborted', 'aborted']);
+  expect(await cluster.wait(Promise.all(lists), 1000)).toEqual(['LEVEL_ABORTED', 'LEVEL_ABORTED']);
   await transfer(active, standby);
   await cluster.wait(kept);
   expect(await standby.keys().all()).toEqual(['b']);
