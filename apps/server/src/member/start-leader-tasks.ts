@@ -60,7 +60,8 @@ export function startLeaderTasks(context: StartContext, member: MemberParts, lea
   });
   onStop(async () => {
     tasks.stop();
-    await member.lessor.stop();
+    // Not awaited: a former leader's check may wait for entries that never arrive. It ends when raft stops.
+    void member.lessor.stop();
   });
   return corruptionCheck;
 }
