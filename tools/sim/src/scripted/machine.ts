@@ -37,6 +37,8 @@ export class Machine {
   delayMs: number = LINK_MS;
   /** Whether raft's messages to this machine are lost. */
   isCutOff = false;
+  /** The types of raft's messages to this machine that are lost even if it is not cut off. */
+  lostTypes: readonly string[] = [];
   readonly #cluster: Owner;
   readonly #host: MemberHost;
   #clients = 0;
@@ -156,7 +158,7 @@ export class Machine {
     const disturbed = (peers: PeerOptions): PeerOptions => ({
       ...peers,
       receive: (message) => {
-        if (this.isCutOff) return;
+        if (this.isCutOff || this.lostTypes.includes(message.type)) return;
         if (this.delayMs <= LINK_MS) peers.receive(message);
         else ports.clock.after(this.delayMs - LINK_MS, () => peers.receive(message));
       },
