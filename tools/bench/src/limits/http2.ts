@@ -18,7 +18,7 @@ interface NoopServer {
 
 const idlers: readonly NoopServer[] = [
   { name: "answer a put over Node's HTTP/2, doing nothing", server: './http2-server.ts', load: put },
-  { name: 'send a page that was made before from a bare Node socket', server: './page-server.ts', load: page },
+  { name: 'send a prepared list response from a bare Node socket', server: './page-server.ts', load: page },
 ];
 
 /** Runs loads against servers that only send fixed responses. */

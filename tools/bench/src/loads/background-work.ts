@@ -7,7 +7,7 @@ import { type Phase, stallLoad } from './stalls.js';
 
 const ASIDE = { aside: true };
 
-const quiet: Phase = { name: 'quiet', title: 'nothing', work: () => Promise.resolve() };
+const quiet: Phase = { name: 'quiet', title: 'no maintenance', work: () => Promise.resolve() };
 
 const compaction: Phase = {
   name: 'compaction',
@@ -21,7 +21,7 @@ const compaction: Phase = {
 /** Every operation of a single server that reads or rewrites much of its data. */
 export const stalls: Load = stallLoad({
   name: 'stalls',
-  title: 'beside',
+  title: 'during maintenance',
   async fill({ server, shape }) {
     // Twice, so that half of the history can be compacted.
     const keys = Math.ceil(shape.keys / 4);

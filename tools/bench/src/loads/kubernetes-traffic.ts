@@ -18,9 +18,9 @@ export const KUBERNETES_CLUSTERS: readonly KubernetesCluster[] = [
 ];
 
 export const TRAFFIC_FIGURES: readonly Figure[] = [
-  { name: 'eventP99Ms', title: 'p99 until the event', unit: 'ms', better: 'less' },
+  { name: 'eventP99Ms', title: 'p99 until the watch event', unit: 'ms', better: 'less' },
   { name: 'memberCpuSeconds', title: 'CPU of a member', unit: 's', better: 'less' },
-  { name: 'memberPeakMegabytes', title: 'its peak RSS', unit: 'MB', better: 'less' },
+  { name: 'memberPeakMegabytes', title: 'peak RSS of a member', unit: 'MB', better: 'less' },
 ];
 
 const API_SERVERS = 3;

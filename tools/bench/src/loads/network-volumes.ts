@@ -12,8 +12,8 @@ export const SLOW_VOLUME: NetworkVolume = { latencyMs: 4, fileSystem: 'xfs', ...
 
 const FIGURES: readonly Figure[] = [
   { name: 'limitMs', title: 'limit', unit: 'ms', better: 'less' },
-  { name: 'deviceKilobytes', title: 'device KB a write', better: 'less' },
-  { name: 'deviceRequests', title: 'its requests', better: 'less' },
+  { name: 'deviceKilobytes', title: 'device KB per write', better: 'less' },
+  { name: 'deviceRequests', title: 'device requests per write', better: 'less' },
   ...TRAFFIC_FIGURES,
 ];
 

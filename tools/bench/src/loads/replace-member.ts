@@ -28,9 +28,9 @@ export const replaceMember: Load = {
     { name: 'gigabytes', title: 'values of 4 KB', unit: 'GB', better: 'more' },
     { name: 'servesSeconds', title: 'until the new member serves', unit: 's', better: 'less' },
     { name: 'deviceGigabytes', title: 'written to its device until then', unit: 'GB', better: 'less' },
-    { name: 'calmP99Ms', title: 'p99 before', unit: 'ms', better: 'less' },
-    { name: 'replacingP99Ms', title: 'p99 meanwhile', unit: 'ms', better: 'less' },
-    { name: 'replacingMaxMs', title: 'longest meanwhile', unit: 'ms', better: 'less' },
+    { name: 'calmP99Ms', title: 'p99 of puts before the replacement', unit: 'ms', better: 'less' },
+    { name: 'replacingP99Ms', title: 'p99 of puts during it', unit: 'ms', better: 'less' },
+    { name: 'replacingMaxMs', title: 'slowest put during it', unit: 'ms', better: 'less' },
   ],
   async prepare({ server, shape, scratch }) {
     const { gigabytes = GIGABYTES } = shape;

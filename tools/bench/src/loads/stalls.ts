@@ -46,7 +46,7 @@ export function stallLoad(options: StallOptions): Load {
 function figuresOf({ name, title }: Phase): Figure[] {
   return [
     { name: `${name}P999Ms`, title: `${title}: p99.9`, unit: 'ms', better: 'less' },
-    { name: `${name}MaxMs`, title: `${title}: longest`, unit: 'ms', better: 'less' },
+    { name: `${name}MaxMs`, title: `${title}: slowest put`, unit: 'ms', better: 'less' },
   ];
 }
 

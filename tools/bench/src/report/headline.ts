@@ -49,7 +49,7 @@ function memoryRange(summaries: readonly Summary[]): string {
   });
   const range = (name: 'megabytes' | 'ratio', digits: number): string =>
     [Math.min, Math.max].map((end) => end(...peaks.map((peak) => peak[name])).toFixed(digits)).join(' to ');
-  return `Depending on the load, a member's peak memory is ${range('megabytes', 0)} MB, which is ${range('ratio', 1)} times etcd's.`;
+  return `In these benchmarks, a member's peak memory is ${range('megabytes', 0)} MB, which is ${range('ratio', 1)} times etcd's.`;
 }
 
 /** Replaces the text between the two marks of the README. @throws Error if it does not have them */
