@@ -21,6 +21,7 @@ export class ClusterDns {
   readonly #cacheMs: number;
   readonly #cache = new Map<string, { readonly records: readonly ResourceRecord[]; readonly expiryMs: number }>();
   #records: readonly ResourceRecord[] = [];
+  #frozen: readonly ResourceRecord[] | undefined;
 
   private constructor(socket: Socket, cacheMs: number) {
     this.#socket = socket;
@@ -52,6 +53,17 @@ export class ClusterDns {
     );
   }
 
+  /** Answers with the current records until the next `freeze` or `thaw`, like a cache that does not expire. */
+  freeze(): void {
+    this.#frozen = this.#records;
+    this.#cache.clear();
+  }
+
+  thaw(): void {
+    this.#frozen = undefined;
+    this.#cache.clear();
+  }
+
   close(): void {
     this.#socket.close();
   }
@@ -74,7 +86,7 @@ export class ClusterDns {
   #lookUp(name: string): readonly ResourceRecord[] {
     const cached = this.#cache.get(name);
     if (cached !== undefined && performance.now() < cached.expiryMs) return cached.records;
-    const records = this.#records.filter((record) => record.name === name);
+    const records = (this.#frozen ?? this.#records).filter((record) => record.name === name);
     this.#cache.set(name, { records, expiryMs: performance.now() + this.#cacheMs });
     return records;
   }

@@ -42,7 +42,7 @@ try {
         'chart-shrink': () => shrinkWithMishaps(context, network),
         'chart-volumes': () => loseVolumes(context),
         'chart-restore': () => restoreRelease(context),
-        'chart-update': () => updateUnderDnsCache(context),
+        'chart-update': () => updateUnderDnsCache(context, dns),
         'chart-upgrade': () => upgradeEarlierChart(context, 'helm'),
         'chart-upgrade-applied': () => upgradeEarlierChart(context, 'apply'),
         'chart-kill-actor': () => killAtEachStep(context, 'actor'),

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { findHelm } from '@kontiki-tools/harness';
 import { until } from '../control-plane/until.js';
+import type { ClusterDns } from './cluster-dns.js';
 import { Installation } from './installation.js';
 import { EARLIER_TAG } from './kubelet.js';
 import type { Context } from './lifecycle.js';
@@ -10,8 +11,11 @@ import { extractChart } from './resize.js';
 /** The first release whose pods follow their StatefulSet. */
 const RELEASE = '31dd2cf';
 
-/** Upgrades an earlier release with peer TLS, and updates it further. Each step reports the longest pause of writes. */
-export async function updateUnderDnsCache(context: Context): Promise<void> {
+/**
+ * Updates a release as Kubernetes 1.33 does. Then upgrades an earlier release with peer TLS, and updates it further.
+ * Each step reports the longest pause of writes.
+ */
+export async function updateUnderDnsCache(context: Context, dns: ClusterDns): Promise<void> {
   const { plane, step, workspace } = context;
   const release = await Installation.prepare(context);
   const update = async (settings: string): Promise<string> => {
@@ -24,6 +28,14 @@ export async function updateUnderDnsCache(context: Context): Promise<void> {
     );
     return figures;
   };
+  await step('an update without minReadySeconds, while DNS hides each new pod', () => updateWithoutPause(release, dns));
+  await step('that release is deleted', async () => {
+    await release.stopWriting();
+    await plane.helm(findHelm()!, 'uninstall', 'kontiki', `--namespace=${NAMESPACE}`);
+    await release.awaitPods(0, 60_000);
+    await release.kubectl('delete', 'pvc', '--all');
+    release.expectNewCluster();
+  });
   await step(`three members of ${RELEASE}`, async () => {
     await release.helm('install', `image.tag=${EARLIER_TAG}`, extractChart(RELEASE, workspace.directory));
     await release.startWriting();
@@ -42,7 +54,7 @@ export async function updateUnderDnsCache(context: Context): Promise<void> {
     first.isDown = false;
     return release.verify(3);
   });
-  assert.equal(release.countBootstraps(), 1);
+  assert.equal(release.countBootstraps(), 2, 'each of the two installations bootstraps once');
   await release.stopWriting();
   await step('a restore over kept volumes is refused by Helm, and reported by the pods', async () => {
     const [old, restore] = [release.pod(0), 'restore.snapshot=/restore/snapshot.db'];
@@ -53,4 +65,29 @@ export async function updateUnderDnsCache(context: Context): Promise<void> {
     await until('the pod is replaced', () => release.pod(0) !== old);
     await release.awaitLog(0, /nothing is restored/);
   });
+}
+
+/**
+ * Kubernetes 1.27 to 1.33 ignore `minReadySeconds` for this chart. Peer TLS is off, because its check of the sender's
+ * address can keep a new pod unready until DNS is current, which would pause the update.
+ */
+async function updateWithoutPause(release: Installation, dns: ClusterDns): Promise<string> {
+  const settings = 'minReadySeconds=0,tls.peer.secret=';
+  await release.helm('install', settings);
+  await release.startWriting();
+  await release.verify(3);
+  const old = [0, 1].map((ordinal) => release.pod(ordinal));
+  dns.freeze();
+  await release.helm('upgrade', `${settings},podLabels.update=first`);
+  for (const ordinal of [1, 0]) {
+    await release.awaitLog(ordinal, /would lose its quorum/);
+    await release.kontikictl(ordinal, 'put', 'greeting', 'with a quorum');
+    assert.ok(release.pod(ordinal) === old[ordinal], `kontiki-${ordinal} has stopped while the quorum needed it`);
+    // Reveals the latest pod, and hides the next one.
+    dns.freeze();
+  }
+  await until('the last pod is replaced', () => release.pod(0) !== old[0]);
+  await release.kontikictl(1, 'put', 'greeting', 'with a quorum');
+  dns.thaw();
+  return release.verify(3);
 }
