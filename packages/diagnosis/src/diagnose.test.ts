@@ -119,6 +119,7 @@ it.each<[string, Changes]>([
   ['frequent-elections', { all: { leaderChanges: 12 } }],
   ['mixed-versions', { c: { version: '3.6.0' } }],
   ['security-advisories', { all: { kontikiVersion: '0.1.0' } }],
+  ['security-advisories', { all: { kontikiVersion: '0.2.0' } }],
   ['clock-skew', { all: { clockOffsetMs: [0, 1000] }, c: { clockOffsetMs: [60_000, 61_000] } }],
   ['certificate-expiring', { c: validFor(-363, 2) }],
   ['certificate-expired', { c: validFor(-365, -1) }],

@@ -3,6 +3,7 @@ import type { Finding } from '../finding.js';
 import { versionOf } from './text.js';
 
 const MAX_CLOCK_SKEW_MS = 1000;
+const RELEASES_WITH_ADVISORIES: readonly string[] = ['0.1.0', '0.2.0'];
 
 /** Finds members that differ in version or time, or have a dangerous flag. */
 export function* checkSettings({ running, members }: Cluster): Iterable<Finding> {
@@ -18,7 +19,7 @@ export function* checkSettings({ running, members }: Cluster): Iterable<Finding>
       guide: 'docs/guides/upgrade.md',
     };
   }
-  const vulnerable = known.filter(({ server }) => server.kontikiVersion === '0.1.0');
+  const vulnerable = known.filter(({ server }) => RELEASES_WITH_ADVISORIES.includes(server.kontikiVersion ?? ''));
   if (vulnerable.length > 0) {
     yield {
       rule: 'security-advisories',
