@@ -26,7 +26,7 @@ const STATE_FILE = 'cluster.json';
 const PLAN_FILE = 'cluster.json.planned';
 const LOCK_FOLDER = '.lock';
 const FORMAT = 1;
-const INITIAL_CLUSTER = /^initial-cluster: "(.*)"\ninitial-cluster-state: \w+$/m;
+const INITIAL_CLUSTER = /^initial-cluster: ".*"\ninitial-cluster-state: \w+$/m;
 
 /** The content of cluster.json. Writing it is the one step that decides; the other files are brought in line after it. */
 export interface State {
@@ -136,7 +136,7 @@ export class ClusterFolder implements AsyncDisposable {
     }
   }
 
-  /** A changed list must never bootstrap a cluster. A line that the user has put into another form is left alone. */
+  /** The cluster runs, so no member may bootstrap it again. A line that the user has put into another form is left alone. */
   async #updateInitialCluster(name: string): Promise<void> {
     const file = this.at(name, 'config.yml');
     const text = existsSync(file) ? await readFile(file, 'utf8') : '';
@@ -144,8 +144,7 @@ export class ClusterFolder implements AsyncDisposable {
       .map((member) => `${member.name}=${member.peerUrl}`)
       .sort()
       .join();
-    const listed = INITIAL_CLUSTER.exec(text)?.[1];
-    if (listed === undefined || listed.split(',').sort().join() === pairs) return;
+    if (!INITIAL_CLUSTER.test(text)) return;
     const lines = `initial-cluster: ${JSON.stringify(pairs)}\ninitial-cluster-state: existing`;
     await replaceFile(
       file,

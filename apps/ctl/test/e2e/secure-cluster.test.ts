@@ -64,6 +64,12 @@ it('snapshot save chooses among several endpoints, of which one is down', async 
   expect(await bench.ctl('snapshot status @/s.db')).toMatchObject({ code: 0 });
 });
 
+it('cluster sync prevents a second bootstrap, even if the addresses have not changed', async () => {
+  expect(bench.read('c/m1/config.yml')).toContain('\ninitial-cluster-state: new\n');
+  await withFolder('cluster sync');
+  expect(bench.read('c/m1/config.yml')).toContain('\ninitial-cluster-state: existing\n');
+});
+
 it('member add points to cluster add, which keeps initial-cluster up to date', async () => {
   const added = await asAdmin(`member add m2 --learner --peer-urls ${urlOf(3)} ${PATIENCE}`);
   expect.soft(added.stderr).toContain('cluster add');
