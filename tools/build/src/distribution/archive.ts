@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { LICENSES_FILE } from '../executable/licenses.js';
 import { PROGRAMS } from '../executable/programs.js';
 import { root } from '../workspace.mjs';
+import { manualFiles } from './manual.js';
 import type { Release } from './release.js';
 import { StagingFolder } from './staging-folder.js';
 
@@ -20,6 +21,7 @@ export function writeArchive({ executables, version, architecture, units }: Rele
   staging.write(`${top}/LICENSE`, readFileSync(join(root, 'LICENSE')));
   staging.write(`${top}/${LICENSES_FILE}`, readFileSync(join(executables, LICENSES_FILE)));
   for (const [name, text] of units) staging.write(`${top}/systemd/${name}`, text);
+  for (const [path, content] of manualFiles()) staging.write(`${top}/manual/${path}`, content);
   // In this order `etcd` and `etcdctl` hold the content, so that scripts for etcd can extract just these.
   const options = ['--sort=name', '--owner=root:0', '--group=root:0', `--directory=${staging.path}`];
   execFileSync('tar', ['--create', '--gzip', `--file=${join(output, `${top}.tar.gz`)}`, ...options, top]);

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { LICENSES_FILE } from '../executable/licenses.js';
 import { PROGRAMS } from '../executable/programs.js';
 import { root } from '../workspace.mjs';
+import { manualFiles } from './manual.js';
 import type { Release } from './release.js';
 import { StagingFolder } from './staging-folder.js';
 
@@ -63,6 +64,7 @@ function contentsOf({ executables, units }: Release): readonly File[] {
   return [
     ...PROGRAMS.map(({ name }): File => [`usr/bin/${name}`, readFileSync(join(executables, name)), 0o755]),
     ...[...units].map(([name, text]): File => [`usr/lib/systemd/system/${name}`, withPaths(text)]),
+    ...manualFiles().map(([path, content]): File => [`usr/share/kontiki/manual/${path}`, content]),
     ['usr/share/doc/kontiki/copyright', licenses.join('\nThe programs contain the following works of others.\n\n')],
   ];
 }

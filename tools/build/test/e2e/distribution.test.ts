@@ -36,9 +36,12 @@ function debianPackage(version: string): string {
   return writeDebianPackage({ ...release, version }, { output: folder, maintainer: 'A <a@test.invalid>' });
 }
 
-/** Mode, owner and path of each line that `tar --list --verbose` has printed. */
+/** Mode, owner and path of each line that `tar --list --verbose` has printed, except readable parts of the manual. */
 function entries(listing: string): readonly string[] {
-  return listing.split('\n').map((line) => line.replace(/ +\d+ \S+ \S+/, ''));
+  return listing
+    .split('\n')
+    .map((line) => line.replace(/ +\d+ \S+ \S+/, ''))
+    .filter((line) => !/^(-rw-r--r--|drwxr-xr-x) root\/root .*\/manual\//.test(line));
 }
 
 describe.skipIf(spawnSync('sh', ['-c', 'command -v dpkg && command -v readelf']).status !== 0)('with umask 077', () => {
@@ -86,6 +89,14 @@ describe.skipIf(spawnSync('sh', ['-c', 'command -v dpkg && command -v readelf'])
       '-rw-r--r-- root/root ./usr/lib/systemd/system/kontikid.service',
       '-rw-r--r-- root/root ./usr/share/doc/kontiki/copyright',
     ]);
+  });
+
+  it('both have the manual, and every monitoring file that it names', () => {
+    sh(`tar -xf ${writeArchive(release, folder)}; dpkg-deb --extract ${debianPackage('1.0.0')} .`);
+    for (const top of ['kontiki-v1.0.0-linux-arm64', 'usr/share/kontiki']) {
+      const named = `grep -rhoE 'ops/[a-z-]+[.](yml|json)' docs/guides`;
+      expect(sh(`cd ${top}/manual; ls docs/troubleshooting.md $(${named})`)).toContain('ops/rules.yml');
+    }
   });
 
   it('installing and upgrading start nothing, and removing and purging keep the data', () => {
