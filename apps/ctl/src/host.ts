@@ -1,6 +1,6 @@
 /** Where the program runs: its surroundings as a test can replace them. */
 export interface Host {
-  /** What it was called as: `kontikictl`, or `etcdctl` through a link of that name. */
+  /** What it was called as: `kontikictl`, or `etcdctl` or `etcdutl` through a link of that name. */
   readonly name: string;
   /** Behind the name, as text of {@link toText}. */
   readonly words: readonly string[];

@@ -16,7 +16,7 @@ export function processHost(signals: ProcessSignals): Host {
   const descriptors = inheritedDescriptors();
   let children = 0;
   return {
-    name: basename(process.argv[1] ?? '') === 'etcdctl' ? 'etcdctl' : 'kontikictl',
+    name: ['etcdctl', 'etcdutl'].find((name) => name === basename(process.argv[1] ?? '')) ?? 'kontikictl',
     words: wordsOf(process.argv.slice(2)),
     env: process.env,
     stdin: new ProcessInput(),

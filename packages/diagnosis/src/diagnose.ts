@@ -85,7 +85,7 @@ function* uncheckedOf({ members, running, hasList }: Cluster): Iterable<string> 
     [
       'The alarms',
       running.filter(({ server }) => server.clusterId === undefined),
-      'only the metrics can be read (a password is sent only to members that are named in --endpoints)',
+      'only the metrics can be read (a request failed, or needs a password, which is sent only to members that are named in --endpoints)',
     ],
     [
       'Connections, disk and elections',

@@ -4,7 +4,7 @@ import { linkSync, mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { repositoryRoot } from '@kontiki-tools/harness';
+import { nodeBinary, repositoryRoot } from '@kontiki-tools/harness';
 
 const execute = promisify(execFile);
 
@@ -18,13 +18,18 @@ export class StandaloneMachine {
   /** The home and the temporary directory do not exist, so nothing can be unpacked there. */
   readonly #env = { PATH: this.bin, HOME: '/dev/null/home', TMPDIR: '/dev/null/tmp' };
 
-  /** Copies the executables from `$KONTIKI_EXECUTABLES`, or builds them with this Node. Adds etcd's names. */
+  /** Copies the executables from `$KONTIKI_EXECUTABLES`, or builds them with the Node of releases. Adds etcd's names. */
   async install(): Promise<void> {
     const given = process.env['KONTIKI_EXECUTABLES'];
     const cwd = repositoryRoot;
     mkdirSync(this.bin);
     if (given) await execute('cp', ['-R', `${given}/.`, this.bin], { cwd });
-    else await execute('node_modules/.bin/tsx', ['tools/build/src/executable/main.ts', '--output', this.bin], { cwd });
+    else
+      await execute(
+        'node_modules/.bin/tsx',
+        ['tools/build/src/executable/main.ts', '--output', this.bin, '--node', nodeBinary('24').path],
+        { cwd },
+      );
     linkSync(join(this.bin, 'kontikid'), join(this.bin, 'etcd'));
     linkSync(join(this.bin, 'kontikictl'), join(this.bin, 'etcdutl'));
     symlinkSync('kontikictl', join(this.bin, 'etcdctl'));

@@ -1,10 +1,11 @@
 import { parseMinorVersion } from '@kontiki/cluster';
 import { decodeRevision, HISTORY_TABLE, isTombstone, type Records } from '@kontiki/mvcc';
-import { crc32c } from '@kontiki/std';
+import { crc32c, type File } from '@kontiki/std';
 import { nodeFileSystem } from '@kontiki/std/node';
 import { type DatabaseContent, SmallTables } from '../etcd/small-tables.js';
 import type { CommandOptions } from '../progress.js';
 import { checksumRecords } from '../records-checksum.js';
+import { DatabaseFile } from '../snapshot/database-file.js';
 import { MetaTable } from '../tables/meta.js';
 import { refuseLockedFile } from './data-directory.js';
 import { LatestVersions } from './latest-versions.js';
@@ -30,18 +31,23 @@ const EXISTS = 1;
 
 /**
  * Reads a snapshot, or the database of a stopped etcd or Kontiki, and verifies all of it. A SHA-256 behind the database must be right, which etcdutl does not look at.
+ * @param options  `opened` is the snapshot, if it is open already. It stays open
  * @throws OfflineError `OFFLINE_NOT_FOUND`, `OFFLINE_IN_USE`, `OFFLINE_CORRUPT`
  */
-export async function snapshotStatus(file: string, options: CommandOptions = {}): Promise<SnapshotStatus> {
-  await refuseLockedFile(file);
-  const database = await openStoredDatabase(nodeFileSystem, file);
+export async function snapshotStatus(
+  file: string,
+  options: CommandOptions & { readonly opened?: File } = {},
+): Promise<SnapshotStatus> {
+  const { opened } = options;
+  if (opened === undefined) await refuseLockedFile(file);
+  const database = await (opened === undefined ? openStoredDatabase(nodeFileSystem, file) : DatabaseFile.of(opened));
   try {
     const read = (): Promise<SnapshotStatus> => readStatus(database, options);
     // The check comes last, when it has little left to read. Its error replaces others, since it says where the damage is.
     const reading = database.hasChecksum ? whileVerifying(database, options, read) : read();
     return await reading.finally(() => database.check(options));
   } finally {
-    await database.close();
+    if (opened === undefined) await database.close();
   }
 }
 

@@ -48,6 +48,8 @@ describe.skipIf(process.platform !== 'linux')('without Node on PATH', () => {
   it("the programs get their name and Node's flags, and print no warning", async () => {
     expect(await machine.run('etcd --version')).toMatch(/^etcd Version: .*Kontiki Build: [0-9a-f]+\n$/s);
     expect(await machine.run('etcdctl --help')).toMatch(/Usage:\s+etcdctl /);
+    expect(await machine.run('etcdutl version')).toMatch(/^etcdutl version: /);
+    expect(await machine.run('etcdutl completion bash')).toMatch(/complete .* etcdutl/);
     expect(await machine.run('kontikictl --version', { NODE_OPTIONS: '--max-old-space-size=200' })).toMatch(
       /^etcdctl version: .*Kontiki Build: [0-9a-f]+\n$/s,
     );
@@ -77,6 +79,7 @@ describe.skipIf(process.platform !== 'linux')('without Node on PATH', () => {
     expect(await admin(`etcdctl ${login} put long ${value}`)).toBe('OK\n');
     await expect(admin('etcdctl --user maria:wrong get long')).rejects.toThrow('authentication failed');
     expect(await admin('kontikictl lock mutex kontikictl put locked yes')).toBe('OK\n');
+    expect(await admin(`etcdctl lock mutex -- /bin/sh -c '/bin/cat /proc/$PPID/comm'`)).toBe('etcdctl\n');
 
     const assets = (await consoleFile(ports[0]!, '')).match(/assets\/[^"]+/g)!;
     for (const name of assets) expect(await consoleFile(ports[0]!, name)).not.toBe('');
@@ -89,7 +92,12 @@ describe.skipIf(process.platform !== 'linux')('without Node on PATH', () => {
     const [recipient] = /age1\w+/.exec(read('age.key'))!;
     await admin(`kontikictl backup run --once --to s3://backups/main --recipient ${recipient} --temp-dir .`, s3.env);
     await admin('kontikictl snapshot save saved.db');
-    expect(await machine.run('etcdutl snapshot status saved.db -w table')).toContain('TOTAL KEYS');
+    const status = await machine.run('etcdutl snapshot status saved.db -w table', { ETCDCTL_WRITE_OUT: 'json' });
+    expect(status).toContain('TOTAL KEYS');
+    await admin(`kontikictl snapshot save sealed.db --recipient ${recipient}`);
+    await expect(machine.run('kontikictl snapshot status sealed.db')).rejects.toThrow(/encrypted.*--identity-file/);
+    const sealed = await machine.run('kontikictl snapshot status sealed.db --identity-file age.key -w json');
+    expect(JSON.parse(sealed).totalKey).toBe(6);
 
     const idOf = async (member: string): Promise<string> =>
       new RegExp(`(\\w+), started, ${member}`).exec(await admin('kontikictl member list'))![1]!;

@@ -58,7 +58,7 @@ export const snapshotFileCommands: readonly Command[] = [
     description:
       "Checks a snapshot or a member's database, and prints its hash, revision, key count, size and version.",
     isAddition: true,
-    flags: [TIMEOUT],
+    flags: [IDENTITY_FILE, ...s3Flags, TEMP_DIR, TIMEOUT],
     load: async () => (await import('./snapshot.js')).status,
   },
   {

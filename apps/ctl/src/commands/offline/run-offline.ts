@@ -26,7 +26,9 @@ export function separateLogOf(flags: Flags): { readonly walDirectory?: string } 
 
 /** The format of the flags. @throws Exit when there is no such format */
 export function offlinePrinter({ command, flags, host }: Invocation): Promise<Printer> {
-  applyEnvironment(flags, inheritedFlags(command), host.env, [], new Log(host.stderr));
+  // etcdutl reads no variables, so its scripts pass the flag even if ETCDCTL_WRITE_OUT is set.
+  const isChosen = host.name === 'etcdutl' && flags.isSet('write-out');
+  if (!isChosen) applyEnvironment(flags, inheritedFlags(command), host.env, [], new Log(host.stderr));
   return createPrinter(flags.text('write-out'), flags.isOn('hex'), host);
 }
 

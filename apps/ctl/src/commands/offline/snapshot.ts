@@ -9,7 +9,10 @@ export const status: Run = async (invocation) => {
   const [file, ...more] = invocation.args;
   if (file === undefined || more.length > 0) throw badArguments('snapshot status requires exactly one argument');
   const print = await offlinePrinter(invocation);
-  print.show('snapshotStatus', await runOffline(invocation, 'check', (options) => snapshotStatus(file, options)));
+  await using fetched = await fetchSnapshot(invocation, file);
+  const source = fetched === undefined ? {} : { opened: fetched.file };
+  const found = await runOffline(invocation, 'check', (options) => snapshotStatus(file, { ...options, ...source }));
+  print.show('snapshotStatus', found);
 };
 
 export const restore: Run = async (invocation) => {

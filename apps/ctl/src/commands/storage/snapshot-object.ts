@@ -1,5 +1,5 @@
 /*
- * `snapshot save` and `snapshot restore` of a file that is in object storage, encrypted or compressed.
+ * `snapshot save`, `status` and `restore` of a file that is in object storage, encrypted or compressed.
  */
 import { basename, dirname } from 'node:path';
 import { nodeFileSystem } from '@kontiki/std/node';

@@ -8,7 +8,8 @@ declare const KONTIKICTL_BUILD: { readonly version: string; readonly id: string 
 
 export const version: Run = async ({ host }) => {
   const api = ETCDCTL_VERSION.split('.').slice(0, 2).join('.');
-  host.stdout.write(`etcdctl version: ${ETCDCTL_VERSION}\nAPI version: ${api}\n`);
+  const tool = host.name === 'etcdutl' ? 'etcdutl' : 'etcdctl';
+  host.stdout.write(`${tool} version: ${ETCDCTL_VERSION}\nAPI version: ${api}\n`);
   // The output of the command `version` is exactly etcdctl's.
   if (host.words[0] !== '--version') return;
   const build = typeof KONTIKICTL_BUILD === 'undefined' ? { version: 'unbuilt', id: 'unbuilt' } : KONTIKICTL_BUILD;
