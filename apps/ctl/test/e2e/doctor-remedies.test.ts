@@ -74,6 +74,19 @@ async function fill(rig: RemedyRig, keyOf: (i: number) => string): Promise<Choic
   return {};
 }
 
+/** Uses most of the quota, without raising the alarm. */
+async function nearlyFill(rig: RemedyRig, keyOf: (i: number) => string, bytes = 6_500_000): Promise<Choices> {
+  await bootstrap(rig, ['m1'], { config: 'old' }, '--quota-backend-bytes=8000000', '--nospace-recovery=false');
+  await rig.ctl('m1', 'put', 'config', 'new');
+  for (let i = 0; i < bytes / LARGE.length; i++) await rig.ctl('m1', 'put', `~${keyOf(i)}`, LARGE);
+  return {};
+}
+
+async function expectRoom(rig: RemedyRig): Promise<void> {
+  expect([...(await rig.findings([])).keys()].join()).not.toMatch(/quota-nearly-full|fragmented|no-space/);
+  expect(await rig.ctl('m1', 'get', '~0')).toContain(LARGE);
+}
+
 async function compactAll(rig: RemedyRig): Promise<void> {
   const [, revision] = /"Revision" : (\d+)/.exec(await rig.ctl('m1', 'get', 'config', '-w', 'fields'))!;
   await rig.ctl('m1', 'compaction', revision!, '--physical');
@@ -220,6 +233,40 @@ const CASES: readonly Case[] = [
     says: /there is space again/,
     keys: { config: 'new' },
     voters: 1,
+  },
+  {
+    title: 'history nearly fills the quota',
+    rule: 'quota-nearly-full',
+    breakCluster: (rig) => nearlyFill(rig, () => '0'),
+    says: /full of uncompacted history/,
+    keys: { config: 'new' },
+    voters: 1,
+    check: expectRoom,
+  },
+  {
+    title: 'current keys nearly fill the quota',
+    rule: 'quota-nearly-full',
+    breakCluster: (rig) => nearlyFill(rig, String),
+    says: /full of current keys/,
+    keys: { config: 'new' },
+    voters: 1,
+    async check(rig) {
+      await expectRoom(rig);
+      expect(await rig.ctl('m1', 'get', 'config', '--rev=2')).toContain('old');
+    },
+  },
+  {
+    title: 'most of the database is unused',
+    rule: 'fragmented',
+    async breakCluster(rig) {
+      await nearlyFill(rig, () => '0', 3_000_000);
+      await compactAll(rig);
+      return {};
+    },
+    says: /^(?!.*"compaction")/,
+    keys: { config: 'new' },
+    voters: 1,
+    check: expectRoom,
   },
   {
     title: 'a majority is lost for good',

@@ -1,7 +1,8 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
+import type { Diagnosis } from '@kontiki/diagnosis';
 import { Client, findKontiki, freePorts, ok } from '@kontiki-tools/harness';
-import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { get } from '../../src/commands/doctor/http.js';
 import { Workbench } from '../certificates/workbench.js';
 
@@ -20,13 +21,29 @@ function tlsOf(name: string): { readonly ca: string; readonly cert: string; read
   return { ca: read('ca.crt'), cert: read('client.crt'), key: read('client.key') };
 }
 
-beforeAll(async () => {
-  ports = await freePorts(4);
-  await withFolder(`cluster init m1=127.0.0.1:${ports[0]}:${ports[1]}`);
+/** Waits for a finding of doctor. @returns the arguments of the command that its remedy names */
+function commandAdvisedFor(rule: string, flags: string): Promise<string> {
+  let seconds = 0;
+  return vi.waitFor(async () => {
+    seconds += 2;
+    const { stdout } = await bench.ctl(`doctor -w json --command-timeout ${seconds}s ${flags}`);
+    const finding = (JSON.parse(stdout) as Diagnosis).findings.find((each) => each.rule === rule);
+    const { text, invocation } = finding?.remedy.at(-1) ?? expect.unreachable(stdout);
+    return invocation?.argv.slice(1).join(' ') ?? /`kontikictl (.*?)`/.exec(text)![1]!;
+  }, 90_000);
+}
+
+function startMember(): void {
   member = spawn(process.execPath, [findKontiki()!, '--config-file', 'm1/config.yml'], {
     cwd: bench.at('c'),
     stdio: 'ignore',
   });
+}
+
+beforeAll(async () => {
+  ports = await freePorts(4);
+  await withFolder(`cluster init m1=127.0.0.1:${ports[0]}:${ports[1]}`);
+  startMember();
   expect(await withFolder('cluster enable-auth')).toMatchObject({ code: 0 });
 });
 
@@ -59,6 +76,16 @@ it('the metrics name no client whose certificate is far from its expiry', async 
   expect((await get(urlOf(0), '/metrics', tlsOf('admin'), deadline)).body).not.toContain('"root"');
 });
 
+it('the command that doctor advises for a failed handshake names the cause', async () => {
+  await bench.ctl('cluster init m1=127.0.0.1 --dir @/other');
+  const flags = `--endpoints ${urlOf(0)} ${AS_ADMIN.replace('@/c/', '@/other/')}`;
+  const command = await commandAdvisedFor('endpoint-failed', flags);
+  expect(await bench.ctl(`${command} ${flags} ${PATIENCE}`)).toMatchObject({
+    code: 1,
+    stderr: expect.stringMatching(/Problem: .*Kontiki CA.*\n +Remedy/),
+  });
+});
+
 it('snapshot save chooses among several endpoints, of which one is down', async () => {
   expect(await asAdmin('snapshot save @/s.db', `${urlOf(2)},${urlOf(0)}`)).toMatchObject({ code: 0 });
   expect(await bench.ctl('snapshot status @/s.db')).toMatchObject({ code: 0 });
@@ -77,7 +104,22 @@ it('member add points to cluster add, which keeps initial-cluster up to date', a
   expect(await withFolder(`cluster add m2=127.0.0.1:${ports[2]}:${ports[3]}`)).toMatchObject({ code: 0 });
   expect(bench.read('c/m1/config.yml')).toContain(`m2=${urlOf(3)}"\ninitial-cluster-state: existing\n`);
   await asAdmin(`member remove ${/Member +(\w+)/.exec(added.stdout)![1]} ${PATIENCE}`);
-  await withFolder('cluster sync');
+  await withFolder(await commandAdvisedFor('endpoint-stale', `--endpoints ${urlOf(0)},${urlOf(2)} ${AS_ADMIN}`));
+  expect(bench.read('c/admin/env')).toContain(`ETCDCTL_ENDPOINTS=${urlOf(0)}\n`);
   expect(bench.read('c/m1/config.yml')).not.toContain('m2=');
   expect(bench.read('c/m1/config.yml')).toContain('log-level: warn');
+});
+
+it("doctor's remedy renews an expired certificate, and the member serves its data again", async () => {
+  expect(await asAdmin(`put config kept ${PATIENCE}`)).toMatchObject({ code: 0 });
+  if (member.kill('SIGKILL')) await once(member, 'exit');
+  const now = vi.spyOn(Date, 'now').mockReturnValue(Date.now() - 7_200_000);
+  expect(await withFolder('cert renew m1 --valid-for 1h').finally(() => now.mockRestore())).toMatchObject({ code: 0 });
+  startMember();
+  const check = await commandAdvisedFor('certificate-expired', `--endpoints ${urlOf(0)} ${AS_ADMIN}`);
+  const { stderr } = await withFolder(check);
+  const [, renew] = /Remedy: kontikictl (.*)/.exec(stderr) ?? expect.unreachable(stderr);
+  expect(await bench.ctl(renew!), stderr).toMatchObject({ code: 0 });
+  await expect.poll(() => asAdmin(`get config ${PATIENCE}`)).toMatchObject({ stdout: 'config\nkept\n' });
+  expect((await asAdmin(`doctor -w json ${PATIENCE}`)).stdout).not.toContain('certificate-expired');
 });
