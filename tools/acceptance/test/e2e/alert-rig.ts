@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { promisify } from 'node:util';
-import { Cluster, type ClusterMember, ok, repositoryRoot } from '@kontiki-tools/harness';
+import { Cluster, type ClusterMember, freePorts, ok, repositoryRoot } from '@kontiki-tools/harness';
 import { expect, vi } from 'vitest';
 import { sectionOf } from '../../src/guides/index.js';
 import { Prometheus } from '../../src/prometheus.js';
@@ -11,6 +11,7 @@ import { Prometheus } from '../../src/prometheus.js';
 export const PATIENCE = { timeout: 120_000, interval: 200 } as const;
 
 const read = (path: string): string => readFileSync(join(repositoryRoot, path), 'utf8');
+const withoutWaiting = (path: string): string => read(path).replace(/^ +for: .*\n/gm, '');
 const targetsFile = (targets: readonly string[]): string => JSON.stringify([{ targets, labels: { cluster: 'main' } }]);
 
 /** A page of the documentation, or one section. */
@@ -30,6 +31,12 @@ export class Runbook {
     return blocks.find((block) => block.includes(words)) ?? expect.unreachable(`${this.#path} does not run ${words}`);
   }
 
+  /** The first inline code that contains these words. */
+  code(words: string): string {
+    const spans = [...this.text.matchAll(/`([^`\n]+)`/g)].map(([, span]) => span!);
+    return spans.find((span) => span.includes(words)) ?? expect.unreachable(`${this.#path} does not name ${words}`);
+  }
+
   /** Follows the first link after these words. */
   linkAfter(words: string): Runbook {
     expect(this.text).toContain(words);
@@ -40,26 +47,33 @@ export class Runbook {
 
 export class AlertRig {
   readonly cluster: Cluster;
+  /** Where Prometheus expects the metrics of a backup service. */
+  readonly backupAddress: string;
   readonly #prometheus: Prometheus;
   readonly #acknowledged: string[] = [];
 
-  private constructor(cluster: Cluster, prometheus: Prometheus) {
+  private constructor(cluster: Cluster, prometheus: Prometheus, backupAddress: string) {
+    this.backupAddress = backupAddress;
     this.cluster = cluster;
     this.#prometheus = prometheus;
   }
 
   /** The alerts fire without their waiting times, which `rules.test.yml` covers. */
-  static async start(program: string): Promise<AlertRig> {
+  static async start(program: string, size = 3): Promise<AlertRig> {
     const env = { NODE_OPTIONS: `--import=${new URL('slow-wal.mjs', import.meta.url)}` };
-    const cluster = await Cluster.start({ size: 3, kind: 'kontiki', env: () => env, readyMs: PATIENCE.timeout });
+    const cluster = await Cluster.start({ size, kind: 'kontiki', env: () => env, readyMs: PATIENCE.timeout });
+    const backupAddress = `127.0.0.1:${await freePorts(1)}`;
+    const backupJob = { job_name: 'backup', static_configs: [{ targets: [backupAddress] }] };
     const prometheus = await Prometheus.startWith(program, {
-      'prometheus.yml': read('ops/prometheus.yml').replace('5s', '1s').replace('5s', '500ms'),
-      'rules.yml': read('ops/rules.yml')
-        .replace(/^ +for: .*\n/gm, '')
-        .replaceAll('[5m]', '[10s]'),
+      'prometheus.yml': `${read('ops/prometheus.yml')}  - ${JSON.stringify(backupJob)}\n`
+        .replace('5s', '1s')
+        .replace('5s', '500ms')
+        .replace('[rules.yml]', '[rules.yml, backup-rules.yml]'),
+      'rules.yml': withoutWaiting('ops/rules.yml').replaceAll('[5m]', '[10s]'),
+      'backup-rules.yml': withoutWaiting('ops/backup-rules.yml').replace('[30m]', '[5s]').replace('> 1800', '> 5'),
       'members.yml': targetsFile(cluster.members.map(({ endpoint }) => endpoint)),
     });
-    return new AlertRig(cluster, prometheus);
+    return new AlertRig(cluster, prometheus, backupAddress);
   }
 
   setTargets(targets: readonly string[]): void {
@@ -76,9 +90,10 @@ export class AlertRig {
   }
 
   /** Waits until the alert is silent although all members are scraped. */
-  async ends(name: string, labels = ''): Promise<void> {
+  async ends(name: string, labels = '', meanwhile?: () => Promise<unknown>): Promise<void> {
     await vi.waitFor(async () => {
-      expect(await this.#prometheus.values('up')).toEqual([1, 1, 1]);
+      await meanwhile?.();
+      expect(await this.#prometheus.values('up{job="kontiki"}')).toEqual(this.cluster.members.map(() => 1));
       expect(await this.#alerts(name, labels), name).toEqual([]);
     }, PATIENCE);
   }
@@ -106,14 +121,24 @@ export class AlertRig {
     return (await promisify(execFile)('sh', ['-ec', script], { cwd: this.cluster.directory, env })).stdout;
   }
 
-  /** Waits until `doctor` reports all these rules. */
-  async diagnoses(...rules: readonly string[]): Promise<void> {
+  /** Waits until `doctor` reports all these rules. @returns its report */
+  diagnoses(...rules: readonly string[]): Promise<string> {
     // While there is a problem, doctor uses all its time. So it gets more only if the machine needs that.
     let seconds = 1;
-    await vi.waitFor(async () => {
+    return vi.waitFor(async () => {
       seconds *= 2;
       const report = await this.shell(`ETCDCTL_COMMAND_TIMEOUT=${seconds}s kontikictl doctor -w json || true`);
       for (const rule of rules) expect(report).toContain(`"${rule}"`);
+      return report;
+    }, PATIENCE);
+  }
+
+  /** Waits until `doctor` reads all members, and no longer reports this rule. */
+  async clears(rule: string): Promise<void> {
+    await vi.waitFor(async () => {
+      const report = await this.shell('ETCDCTL_COMMAND_TIMEOUT=6s kontikictl doctor -w json || true');
+      expect(report.match(/"state": ?"(?:leader|follower)"/g)).toHaveLength(this.cluster.members.length);
+      expect(report).not.toContain(`"${rule}"`);
     }, PATIENCE);
   }
 
