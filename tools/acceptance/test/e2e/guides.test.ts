@@ -7,6 +7,7 @@ import { parseGuide } from '../../src/guides/guide.js';
 import { canCreateMachines, machinesOf } from '../../src/guides/machines.js';
 import { findPrograms, missingPrograms } from '../../src/guides/programs.js';
 import { runGuide, runSessions } from '../../src/guides/run-guide.js';
+import { withAlertChecks } from './alert-checks.js';
 import { withRevocationChecks } from './leaked-credential-checks.js';
 
 /** It only ends a guide that hangs: on a busy machine, a guide takes several times as long as usual. */
@@ -27,6 +28,7 @@ const SESSIONS = [
 
 const folder = join(repositoryRoot, 'docs', 'guides');
 const programs = findPrograms();
+const canWatchAlerts = missingPrograms('prometheus promtool curl', programs).length === 0;
 const noMachines = canCreateMachines() ? [] : ['permission to create network namespaces'];
 
 for (const name of [...readdirSync(folder).filter((each) => each !== WITHOUT_COMMANDS), '../five-minutes.md']) {
@@ -37,7 +39,8 @@ for (const name of [...readdirSync(folder).filter((each) => each !== WITHOUT_COM
     ...(machinesOf(guide).length > 0 ? noMachines : []),
   ];
   const title = missing.length === 0 ? name : `${name} (there is no ${missing.join(', ')} here)`;
-  const checks = name === 'leaked-credential.md' && { edit: withRevocationChecks };
+  const alerts = canWatchAlerts && { edit: withAlertChecks(name) };
+  const checks = name === 'leaked-credential.md' ? { edit: withRevocationChecks } : alerts;
   const follow = (): Promise<void> => runGuide(join(folder, name), { timeoutMs, ...checks });
   it.skipIf(missing.length > 0)(title, follow);
 }

@@ -58,7 +58,7 @@ export function withRevocationChecks(markdown: string): string {
   );
 }
 
-function insertBefore(markdown: string, mark: string, inserted: string): string {
+export function insertBefore(markdown: string, mark: string, inserted: string): string {
   if (!markdown.includes(mark)) throw new Error(`the guide no longer has ${JSON.stringify(mark)}`);
   return markdown.replace(mark, () => inserted + mark);
 }
