@@ -157,7 +157,8 @@ export class Authority {
   }
 
   #completed(leaf: X509Certificate, { hosts, usages }: Scope): Chain {
-    const nowMs = Date.now();
+    // A certificate for a few seconds may have expired while it was signed, which is no fault of the CA.
+    const nowMs = Math.min(Date.now(), endOf(leaf) - 1);
     const chain = [leaf, ...this.chain.filter((each) => !isSelfSigned(each))];
     const remedies: Remedies = { renew: () => 'use another CA', renewAuthority: this.#parts.renewal };
     const requirements = { trusted: this.chain.slice(-1), hosts, usages, nowMs, withinMs: 0, remedies };
