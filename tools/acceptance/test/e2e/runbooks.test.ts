@@ -25,10 +25,10 @@ describe.skipIf(prometheus === undefined || process.platform !== 'linux')('the r
   afterEach(() => rig.expectAllWrites());
   afterAll(() => rig?.dispose());
 
-  async function restartEach(flag: string): Promise<void> {
+  async function restartEach(...flags: readonly string[]): Promise<void> {
     for (const member of rig.cluster.members) {
       await member.stop();
-      await member.process.startAgain([flag]);
+      await member.process.startAgain(flags);
     }
   }
 
@@ -69,15 +69,22 @@ describe.skipIf(prometheus === undefined || process.platform !== 'linux')('the r
     await rig.ends('KontikiNoLeader');
   });
 
-  it.skipIf(!findProgram('ss') || !findProgram('prlimit'))('a client leaks connections', async () => {
-    const { pid, clientPort } = m1.process;
+  /** Lowers the limit of m1 until its next start, and connects clients until it is nearly reached. */
+  async function useDescriptors(): Promise<readonly Client[]> {
+    const { pid } = m1.process;
     await rig.shell(`prlimit --pid ${pid} --nofile=1024`);
-    const leaked: Client[] = [];
+    const connected: Client[] = [];
     while (readdirSync(`/proc/${pid}/fd`).length < 830) {
       const clients = Array.from({ length: 20 }, () => m1.connect());
       await Promise.all(clients.map((client) => ok(client.kv.range({ key, serializable: true }))));
-      leaked.push(...clients);
+      connected.push(...clients);
     }
+    return connected;
+  }
+
+  it.skipIf(!findProgram('ss') || !findProgram('prlimit'))('a client leaks connections', async () => {
+    const { clientPort } = m1.process;
+    const leaked = await useDescriptors();
     const runbook = await rig.fires('KontikiFileDescriptors', on(m1));
     const script = runbook.block('ss ').replace('2379', String(clientPort));
     const [count, address] = (await rig.shell(script)).trim().split(/\s+/);
@@ -86,6 +93,21 @@ describe.skipIf(prometheus === undefined || process.platform !== 'linux')('the r
     await rig.diagnoses('open-files');
     for (const client of leaked) client.close();
     await rig.ends('KontikiFileDescriptors');
+  });
+
+  it.skipIf(!findProgram('prlimit'))('all connections are needed, so the limit must be raised', async () => {
+    const clients = await useDescriptors();
+    await rig.fires('KontikiFileDescriptors', on(m1));
+    expect(await rig.diagnoses('open-files')).toContain('raise the limit');
+    for (const client of clients) client.close();
+    // The new process inherits the higher limit of this one.
+    await m1.stop();
+    await m1.process.startAgain();
+    const again = clients.map(() => m1.connect());
+    for (const client of again) await ok(client.kv.range({ key, serializable: true }));
+    await rig.clears('open-files');
+    await rig.ends('KontikiFileDescriptors');
+    for (const client of again) client.close();
   });
 
   it('a member gets too little CPU time', async () => {
@@ -142,6 +164,8 @@ describe.skipIf(prometheus === undefined || process.platform !== 'linux')('the r
   });
 
   it('the data grows towards the quota', async () => {
+    // For the test of elections: doctor needs 40 seconds of slow round trips. Their probes do not name their sender.
+    for (const { name } of rig.cluster.members) rig.cluster.links.set('', name, { delayMs: 300 });
     const put = () => m1.client.kv.put({ key, value: Buffer.alloc(1e6) });
     const usedBytes = async (): Promise<number> => Number((await ok(m1.client.maintenance.status({}))).dbSizeInUse);
     for (let i = 0; i < 8; i++) await put();
@@ -181,16 +205,21 @@ describe.skipIf(prometheus === undefined || process.platform !== 'linux')('the r
     const holdLinks = ({ name }: ClusterMember): void => {
       for (const other of cluster.members) cluster.links.setBoth(name, other.name, { cut: 'hold' });
     };
-    // The probes that measure the round trip do not name their sender.
-    cluster.links.set('', 'm2', { delayMs: 300 });
-    const runbook = await rig.fires('KontikiLeaderChanges', '', async () => {
+    const causeElection = async (): Promise<void> => {
       const leader = await cluster.waitHealthy();
       holdLinks(leader);
       await expect.poll(async () => ((await cluster.leader()) ?? leader).name, PATIENCE).not.toBe(leader.name);
       for (const other of cluster.members) cluster.links.setBoth(leader.name, other.name, { cut: 'no' });
-    });
+    };
+    // Doctor attributes up to two of them to the restarts of other members.
+    for (let i = 0; i < 5; i++) await causeElection();
+    const runbook = await rig.fires('KontikiLeaderChanges', '', causeElection);
     await rig.shows(runbook, 'Round trip between members', m1, 0.2);
-    await restartEach(`${/Raise `(--[\w-]+)`/.exec(runbook.text)![1]}=10000`);
+    const timeout = /Raise `(--[\w-]+)`/.exec(runbook.text)![1];
+    const report = await rig.diagnoses('frequent-elections', 'slow-network');
+    expect(report).toContain(`${timeout} should be at least ten round trips`);
+    const [, heartbeat] = new RegExp(`raise (--[\\w-]+) and ${timeout}`).exec(report)!;
+    await restartEach(`${timeout}=10000`, `${heartbeat}=300`);
 
     const leader = await cluster.waitHealthy();
     holdLinks(leader);
@@ -198,6 +227,7 @@ describe.skipIf(prometheus === undefined || process.platform !== 'linux')('the r
     await sleep(2200);
     cluster.links.heal();
     expect((await cluster.waitHealthy()).name).toBe(leader.name);
+    await rig.clears('frequent-elections');
   });
 
   it('the disk of a member is slow', async () => {
@@ -206,6 +236,9 @@ describe.skipIf(prometheus === undefined || process.platform !== 'linux')('the r
     rig.delayWal(member, 200);
     const runbook = await rig.fires('KontikiSlowDisk', on(member), () => rig.write(member));
     await rig.shows(runbook, 'fsync of the log', member, 0.1);
+    // Doctor ignores a few slow writes.
+    for (let i = 0; i < 20; i++) await rig.write(member);
+    expect(await rig.diagnoses('slow-disk')).toContain(`Member ${member.name} has a slow disk`);
     const move = runbook.linkAfter('| fsync of the log');
     const walDirectory = join(directory, 'fast');
     const fill = (text: string): string =>
