@@ -73,6 +73,16 @@ describe('exceptions', () => {
     expect(compared(keys, entry('0', '"x"'), entry('7', '"x"')).left).toBe(1);
   });
 
+  it('lease-of-keys-only: compares the leases of the same key, also if ties have another order', () => {
+    const kv = (key: string, lease: string): Tree => ({ key, modRevision: 2, value: '""', lease });
+    const others = Array.from({ length: 12 }, (_, i) => kv(`k${i}`, '0'));
+    const first = ok({ kvs: [kv('a', '7'), ...others] });
+    const last = (lease: string): Answer => ok({ kvs: [...others, kv('a', lease)] });
+    const sorted: Operation = { ...range, keysOnly: true, target: 4 };
+    expect(compared(sorted, first, last('7'))).toEqual({ used: ['sort-ties'], left: 0 });
+    expect(compared(sorted, first, last('8')).left).toBeGreaterThan(0);
+  });
+
   it('sort-option-checked: only for an unknown order, only that refusal', () => {
     const refused: Answer = { status: 3, details: 'etcdserver: invalid sort option' };
     expect(compared({ ...range, order: 3 }, ok({}), refused)).toEqual({ used: ['sort-option-checked'], left: 0 });

@@ -320,7 +320,10 @@ function withList(answer: Answer, field: string, list: readonly Tree[]): Answer 
  */
 function withoutLeases(left: Tree | undefined, right: Tree | undefined): Tree | undefined {
   if (Array.isArray(left) && Array.isArray(right)) {
-    const items = right.map((item, i) => withoutLeases(left[i], item)!);
+    // Ties in a sort can put a key at another position.
+    const withSameKey = (item: Tree): Tree | undefined =>
+      isRecord(item) && 'key' in item ? left.find((each) => isRecord(each) && each['key'] === item['key']) : undefined;
+    const items = right.map((item, i) => withoutLeases(withSameKey(item) ?? left[i], item)!);
     return items.some((item, i) => item !== right[i]) ? items : right;
   }
   if (!isRecord(left) || !isRecord(right)) return right;
