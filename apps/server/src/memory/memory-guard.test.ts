@@ -62,7 +62,11 @@ it('warns once if memory is short before the store is open', async () => {
 it('near the budget only some connections fit, and a refusal names them if they are many', async () => {
   const { guard, fits, use } = setUp();
   await use(930);
-  expect([fits(100), guard.recordRefusal(), fits(30_000)]).toEqual([true, 'delete keys and compact', false]);
+  expect([fits(100), guard.recordRefusal(), fits(30_000)]).toEqual([
+    true,
+    'delete keys and compact to a revision after the deletes',
+    false,
+  ]);
   expect(guard.recordRefusal()).toContain('close some of the 30000 client connections');
   await use(500);
   expect(fits(40_000)).toBe(true);

@@ -145,7 +145,7 @@ export class MemoryGuard {
   #remedy(): string {
     const { open = 0, bytes = 0 } = this.#clients?.room ?? {};
     const areMany = bytes >= this.#options.budgetBytes / 8;
-    return `${areMany ? `close some of the ${open} client connections, ` : ''}delete keys and compact`;
+    return `${areMany ? `close some of the ${open} client connections, ` : ''}delete keys and compact to a revision after the deletes`;
   }
 
   #sample(): Sample {

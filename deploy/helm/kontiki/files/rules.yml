@@ -152,7 +152,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: Member {{ $labels.instance }} refuses requests for lack of memory
-          description: Delete keys and compact, or give all members more memory.
+          description: Delete keys and compact to a revision after the deletes, or give all members more memory.
           guide: docs/reference/overload.md#memory
       - alert: KontikiSlowDisk
         # As long as a heartbeat interval: elections are near.

@@ -134,7 +134,8 @@ export const cluster = {
   'trouble.disk_stall': 'disk hangs',
   'trouble.disk_stallRemedy': 'It cannot write. Look at its disk; it continues by itself when that responds.',
   'trouble.low_memory': 'low on memory',
-  'trouble.low_memoryRemedy': 'It refuses new keys. Delete keys and compact, or give all members more memory.',
+  'trouble.low_memoryRemedy':
+    'It refuses new keys. Delete keys and compact to a revision after the deletes, or give all members more memory.',
   'trouble.low_space': 'low on space',
   'trouble.low_spaceRemedy': 'Free space on its disk, or raise its quota; its log says which. It continues by itself.',
 } as const;

@@ -124,7 +124,7 @@ export const cluster: Readonly<Record<keyof typeof english, string>> = {
   'trouble.disk_stall': '磁盘无响应',
   'trouble.disk_stallRemedy': '它无法写入。请检查其磁盘；磁盘恢复响应后它会自行继续。',
   'trouble.low_memory': '内存不足',
-  'trouble.low_memoryRemedy': '它拒绝新的键。请删除键并压缩，或为所有成员增加内存。',
+  'trouble.low_memoryRemedy': '它拒绝新的键。请删除键并压缩到删除之后的修订版本，或为所有成员增加内存。',
   'trouble.low_space': '空间不足',
   'trouble.low_spaceRemedy': '请释放其磁盘空间或提高其配额，具体原因见其日志。之后它会自行继续。',
 };
