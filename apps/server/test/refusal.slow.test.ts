@@ -92,13 +92,16 @@ it('a wiped founder refuses although restarts have raised its term, and keeps wh
   await cluster.until('its keys', () => founder.member?.store.size === 3);
 });
 
-it.each([0, 20])(
-  'a member refuses a majority on old copies that has %i new writes in the same term, and keeps its own',
-  async (writes) => {
+it.each([
+  { writes: 0, flags: [], proof: 'entry' },
+  { writes: 20, flags: ['--snapshot-count=1000'], proof: 'entry' },
+  { writes: 200, flags: [], proof: 'snapshot' },
+])(
+  'a member refuses a majority on old copies that has $writes new writes in the same term, and keeps its own',
+  async ({ writes, flags, proof }) => {
     const [cluster, first, second, newest] = await grown();
     const majority = [first, second];
-    // A snapshot beyond the member's log would prove nothing.
-    for (const machine of cluster.machines) machine.flags = writes === 0 ? [] : ['--snapshot-count=1000'];
+    for (const machine of cluster.machines) machine.flags = flags;
     const startMajority = async (): Promise<number> => {
       for (const machine of majority) machine.start();
       await cluster.until('a leader', () => cluster.leader);
@@ -126,7 +129,7 @@ it.each([0, 20])(
     newest.disk = disk;
     const checks = cluster.simulated.hosts[2]!.ownChecks!;
     checks.forgetHistory();
-    expect(await refusalOf(cluster, newest)).toMatch(/old copies.*revision \d+ with \d+ keys/);
+    expect(await refusalOf(cluster, newest)).toMatch(new RegExp(`${proof}.*old copies.*revision \\d+ with \\d+ keys`));
     await expectRefusalInIsolation(cluster, newest);
     await cluster.wait(put(first.running, 'writable', 'value'));
 

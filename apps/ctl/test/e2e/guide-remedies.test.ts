@@ -46,7 +46,7 @@ it('a wiped founder is stopped even by a learner, and the writes that it has ack
   expect(keys).toMatch(/"alone".*"acknowledged"/);
 });
 
-it('the newer data of a member can be recovered after a majority was started from old copies', async () => {
+it.for(['entry', 'snapshot'])('newer data can be recovered after the %s of a majority on old copies', async (proof) => {
   await using rig = await RemedyRig.create();
   const majority = ['m1', 'm2'];
   const directories = majority.map((name) => rig.member(name).dataDirectory);
@@ -66,12 +66,17 @@ it('the newer data of a member can be recovered after a majority was started fro
     rmSync(directory, { recursive: true });
     renameSync(`${directory}.copy`, directory);
   }
+  const flags = proof === 'snapshot' ? ['--snapshot-count=5', '--snapshot-catchup-entries=5'] : [];
   // After a split vote, m3 would have a later term than theirs, and could be elected.
-  do await killAll().then(() => rig.start(majority));
+  do await killAll().then(() => rig.start(majority, ...flags));
   while ((await termOf('m1')) < term);
+  if (proof === 'snapshot') {
+    for (let i = 0; i < 60; i++) await rig.ctl('m1', 'put', 'other', String(i));
+    await rig.ctl('m1', 'compaction', '60', '--physical');
+  }
 
   const [message, keys] = await recoverRefused(rig, 'm3');
-  expect(message).toContain('a majority runs on old copies');
+  expect(message).toMatch(new RegExp(`${proof}.*a majority runs on old copies`));
   expect(keys).toMatch(/"config".*"new19"/);
   expect(await rig.shell('kontikictl snapshot status rescued.db -w json')).toContain('"revision":22');
 });

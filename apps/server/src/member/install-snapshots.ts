@@ -5,7 +5,7 @@ import type { Trouble } from '../observability/trouble.js';
 import { corruptionIn } from '../storage/corruption.js';
 import type { Tables } from '../storage/open-tables.js';
 import type { SnapshotStream, SpareMemory } from '../storage/snapshot-stream.js';
-import { MemberSnapshots } from '../storage/snapshots.js';
+import { MemberSnapshots, type SnapshotCheck } from '../storage/snapshots.js';
 import { awaitCollection, hasRoomForSecondIndex } from './make-room.js';
 import type { MemberStorage } from './open-storage.js';
 import type { StartContext } from './start-context.js';
@@ -15,6 +15,7 @@ import { createV2DataPolicy } from './v2-data-policy.js';
 export function createSnapshots(
   context: StartContext,
   { dataDir, backend, databasePath }: MemberStorage,
+  check: SnapshotCheck,
   memory?: SpareMemory,
 ): MemberSnapshots {
   const { dependencies, trouble, fail } = context;
@@ -41,6 +42,7 @@ export function createSnapshots(
         throw error;
       }
     },
+    check,
     sha256,
     clock,
     logger: dependencies.logger('storage/snapshots'),

@@ -92,7 +92,7 @@ export async function openLocalMember(options: ServerOptions, dependencies: Memb
       clearCaches: () => tables.store.clearCaches(),
       cached: tables.store.cached,
     });
-    const snapshots = createSnapshots(context, storage, memory);
+    const snapshots = createSnapshots(context, storage, (...received) => raft.checkSnapshot(...received), memory);
     // Raft applies its first entry in the next event-loop iteration and then needs `proposer` and `member`: no `await`
     // from here on.
     const raft = startRaft(context, {

@@ -11,7 +11,7 @@ import { PeerSynchronizer } from '../membership/peer-synchronizer.js';
 import { raftLog } from '../observability/events.js';
 import { countKeys } from '../observability/key-count.js';
 import { corruptionIn } from '../storage/corruption.js';
-import type { MemberSnapshots } from '../storage/snapshots.js';
+import type { MemberSnapshots, SnapshotCheck } from '../storage/snapshots.js';
 import { createCatchUpFiles } from './catch-up-files.js';
 import type { PeerTransportPort } from './dependencies.js';
 import { SnapshotInstaller } from './install-snapshots.js';
@@ -20,6 +20,7 @@ import { trackLoneFounder } from './lone-founder.js';
 import { type MemberStorage, NO_MEMBERS } from './open-storage.js';
 import { recordRefusal } from './refusal.js';
 import { inquireAboutRemoval, removalError } from './removal.js';
+import { createSnapshotCheck } from './snapshot-check.js';
 import type { StartContext } from './start-context.js';
 import { createV2DataPolicy } from './v2-data-policy.js';
 
@@ -49,6 +50,7 @@ export interface StartedRaft {
   /** Tokens of logged-in users; removed when a committed entry changes a user. */
   readonly tokens: SimpleTokens;
   readonly installer: SnapshotInstaller;
+  readonly checkSnapshot: SnapshotCheck;
 }
 
 /**
@@ -204,7 +206,8 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
   new PeerSynchronizer(memberId, membership, transport, storage.knownMembers);
   followOwnMembership(context, parts, removed);
   inquireAboutRemoval(context, storage, membership, removed);
-  return { driver, transport, leadership, quota, tokens, installer };
+  const checkSnapshot = createSnapshotCheck(context, tables, driver, refuse);
+  return { driver, transport, leadership, quota, tokens, installer, checkSnapshot };
 }
 
 /** Raft has stopped. If this member led, the most complete voter need not wait for an election timeout. */

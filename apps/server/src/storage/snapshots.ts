@@ -24,6 +24,9 @@ import type { SnapshotStream } from './snapshot-stream.js';
 import type { SwappableBackend } from './swappable-backend.js';
 import { timed } from './timed.js';
 
+/** Must reject if the received database of the snapshot at `index` may not replace the one in use. */
+export type SnapshotCheck = (received: MemberBackend, index: number) => Promise<void>;
+
 export interface MemberSnapshotsOptions {
   readonly fileSystem: FileSystem;
   /** `member/snap`: databases and snapshot files. */
@@ -41,6 +44,7 @@ export interface MemberSnapshotsOptions {
   streamFiles(view: ReadView, parts: readonly CopiedPart[]): AsyncIterable<Uint8Array>;
   /** Called for a received snapshot with data of etcd's v2 API. Must throw unless that data may be left out. */
   discardV2Data?(path: string): void;
+  readonly check?: SnapshotCheck;
   sha256(): Sha256;
   readonly clock: Clock;
   readonly logger: Logger;
@@ -210,6 +214,7 @@ export class MemberSnapshots implements SnapshotStore {
         const { clock, metrics } = this.#options;
         await timed(clock, [metrics.receivedFsyncSeconds], () => backend.commit({ sync: true }));
         assert(backend.pending.changes === 0, 'a database would get its name before it is written');
+        await this.#options.check?.(backend, meta.index);
       } finally {
         await backend.close();
       }
