@@ -96,6 +96,7 @@ export function normal(names: ReadonlyMap<string, string>, { stdout, stderr, cod
       .replace(/LocalAddr: '[^']*'/g, "LocalAddr: '<address>'")
       .replace(/"target":"endpoint:\/\/client-[^"]*"/g, '"target":"<target>"')
       .replace(/\b[0-9a-f]{14,16}\b/g, '<id>')
+      .replace(/^[0-9a-f]+(?=, started, )/gm, '<id>')
       .replace(/\b\d{14,20}\b/g, '<id>')
       .replace(/\d+(\.\d+)?(µs|ms|s)\b(?!\))/g, '<time>')
       .replace(/remaining\(\d+s\)/g, 'remaining(<time>)');
