@@ -1,13 +1,14 @@
-/** Checks the layout of the Markdown files, as a part of `npm run lint`. */
+/** Checks the layout and the shell commands of the Markdown files, as a part of `npm run lint`. */
 import { fileURLToPath } from 'node:url';
 import { proseLines } from './markdown.js';
 import { readRepositoryPages } from './repository-pages.js';
+import { findShellProblems } from './shell-commands.js';
 
 const MAX_COLUMNS = 120;
 
 for (const { file, markdown } of readRepositoryPages(fileURLToPath(new URL('../../..', import.meta.url)))) {
-  for (const [line, text] of proseLines(markdown)) {
-    const problem = problemOf(text);
+  const layout = proseLines(markdown).map(([line, text]) => ({ line, problem: problemOf(text) }));
+  for (const { line, problem } of [...layout, ...findShellProblems(file, markdown)]) {
     if (problem === undefined) continue;
     console.error(`${file}:${line}: ${problem}`);
     process.exitCode = 1;
