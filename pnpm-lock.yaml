@@ -36,6 +36,9 @@ catalogs:
     '@types/cli-progress':
       specifier: 3.11.6
       version: 3.11.6
+    '@types/cross-spawn':
+      specifier: 6.0.6
+      version: 6.0.6
     '@types/node':
       specifier: 20.19.43
       version: 20.19.43
@@ -69,6 +72,9 @@ catalogs:
     commander:
       specifier: 14.0.3
       version: 14.0.3
+    cross-spawn:
+      specifier: 7.1.2
+      version: 7.1.2
     diff:
       specifier: 10.0.1
       version: 10.0.1
@@ -238,6 +244,9 @@ importers:
       cli-table3:
         specifier: 'catalog:'
         version: 0.6.5
+      cross-spawn:
+        specifier: 'catalog:'
+        version: 7.1.2
       dot-properties:
         specifier: 'catalog:'
         version: 1.1.2
@@ -290,6 +299,9 @@ importers:
       '@types/cli-progress':
         specifier: 'catalog:'
         version: 3.11.6
+      '@types/cross-spawn':
+        specifier: 'catalog:'
+        version: 6.0.6
 
   apps/server:
     dependencies:
@@ -3053,6 +3065,9 @@ packages:
 
   '@types/cli-progress@3.11.6':
     resolution: {integrity: sha512-cE3+jb9WRlu+uOSAugewNpITJDt1VF8dHOopPO4IABFc3SXYL5WE/+PTz/FCdZRRfIujiWW3n3aMbv1eIGVRWA==}
+
+  '@types/cross-spawn@6.0.6':
+    resolution: {integrity: sha512-fXRhhUkG4H3TQk5dBhQ7m/JDdSNHKwR2BBia62lhwEIq9xGiQKLxd6LymNhn47SjXhsUEPmxi+PKw2OkW4LLjA==}
 
   '@types/deep-eql@4.0.2':
     resolution: {integrity: sha512-c9h9dVVMigMPc4bwTvC5dxqtqJZwQPePsWjPlpSOnojbor6pGqdk541lfA7AqFQr5pB1BRdq0juY9db81BwyFw==}
@@ -6997,6 +7012,10 @@ snapshots:
       assertion-error: 2.0.1
 
   '@types/cli-progress@3.11.6':
+    dependencies:
+      '@types/node': 26.6.6
+
+  '@types/cross-spawn@6.0.6':
     dependencies:
       '@types/node': 26.6.6
 

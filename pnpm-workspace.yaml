@@ -18,6 +18,7 @@ catalog:
   "@peculiar/x509": 3.1.0
   "@smithy/core": 3.43.3
   "@types/cli-progress": 3.11.6
+  "@types/cross-spawn": 6.0.6
   "@types/node": 20.19.43
   "@types/papaparse": 5.5.3
   "@types/ws": 8.18.2
@@ -29,6 +30,7 @@ catalog:
   cli-progress: 3.12.0
   cli-table3: 0.6.5
   commander: 14.0.3
+  cross-spawn: 7.1.2
   diff: 10.0.1
   dot-properties: 1.1.2
   esbuild: 0.27.7

@@ -7,7 +7,7 @@ export default {
   ...bundled,
   define: ctlConstants(),
   external: [
-    ...['@aws-sdk/client-s3', '@smithy/core', 'age-encryption', 'cli-progress', 'cli-table3', 'yaml'],
+    ...['@aws-sdk/client-s3', '@smithy/core', 'age-encryption', 'cli-progress', 'cli-table3', 'cross-spawn', 'yaml'],
     ...['agent-base', 'http-proxy-agent', 'https-proxy-agent'],
     ...['dot-properties', 'papaparse', 'smol-toml'],
     ...['@peculiar/x509', 'asn1js', 'pkijs', 'reflect-metadata'],

@@ -27,10 +27,12 @@ export interface ChildOptions {
 }
 
 /** @returns the exit code; 255 after a signal. @throws Error when it cannot be started */
-export function runChild(command: readonly string[], options: ChildOptions): Promise<number> {
+export async function runChild(command: readonly string[], options: ChildOptions): Promise<number> {
+  // Node cannot start a `.cmd` file, such as npm. cross-spawn runs it in cmd.exe, and keeps its arguments as text.
+  const spawnProgram = process.platform === 'win32' ? (await import('cross-spawn')).default.spawn : spawn;
   return new Promise((resolve, reject) => {
     const [program = ''] = command;
-    start(command, options)
+    start(command, options, spawnProgram)
       .on('error', (error: NodeJS.ErrnoException) =>
         reject(error.code === 'ENOENT' && !program.includes('/') ? notFound(program) : error),
       )
@@ -38,7 +40,7 @@ export function runChild(command: readonly string[], options: ChildOptions): Pro
   });
 }
 
-function start(command: readonly string[], options: ChildOptions): ChildProcess {
+function start(command: readonly string[], options: ChildOptions, spawnProgram: typeof spawn): ChildProcess {
   const [program = '', ...args] = command;
   const stdio: (IOType | number)[] = [options.isInteractive ? 'inherit' : 'ignore', 'inherit', 'inherit'];
   for (const fd of options.descriptors) stdio[fd] = fd;
@@ -47,7 +49,7 @@ function start(command: readonly string[], options: ChildOptions): ChildProcess 
   const ignoresHangup = options.ignoresHangup && expectsHangup();
   const needsShell = ignoresHangup || [...command, ...Object.entries(env).flat()].some((text) => RAW_BYTE.test(text));
   if (!needsShell || options.isInteractive || process.platform === 'win32') {
-    return spawn(program, args, { env: { ...process.env, ...options.env }, stdio: streams });
+    return spawnProgram(program, args, { env: { ...process.env, ...options.env }, stdio: streams });
   }
   if (!isExecutable(SHELL)) throw new Error(`${SHELL} is needed under nohup, and for bytes that are not UTF-8`);
   checkExecutable(program, env['PATH']);

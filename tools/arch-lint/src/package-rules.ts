@@ -161,6 +161,7 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       'age-encryption': ['backup/storage/age.ts'],
       'agent-base': ['backup/storage/s3-proxy.ts'],
       'cli-progress': ['progress.ts'],
+      'cross-spawn': ['child-program.ts'],
       'cli-table3': ['printers/table.ts'],
       'http-proxy-agent': ['backup/storage/s3-proxy.ts'],
       'https-proxy-agent': ['backup/storage/s3-proxy.ts'],

@@ -38,6 +38,8 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
     // The display width of text in a terminal.
     ...['@colors/colors', 'ansi-regex', 'emoji-regex', 'is-fullwidth-code-point', 'string-width', 'strip-ansi'],
     ...PARSERS,
+    // Loaded to start a command on Windows only.
+    ...['cross-spawn', 'isexe', 'path-key', 'shebang-command', 'shebang-regex', 'which'],
     // Loaded for s3:// only.
     ...['checksums', 'client-s3', 'core', 'middleware-sdk-s3', 'nested-clients', 'signature-v4-multi-region'].map(aws),
     ...['token-providers', 'types', 'xml-builder'].map(aws),

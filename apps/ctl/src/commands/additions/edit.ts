@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
@@ -25,13 +26,16 @@ async function editKey(name: string, { session, limited }: Connected, { host }: 
   const oldValue = before?.value ?? new Uint8Array();
   // Only the owner can look into it. The name tells editors what is in the file.
   const directory = await mkdtemp(join(tmpdir(), 'kontikictl-'));
-  const file = join(directory, basename(name).replace(/[^\w.-]/g, '_') || 'value');
+  const file = join(directory, fileNameOf(name));
   let isDone = false;
   try {
     await writeFile(file, oldValue, { mode: 0o600 });
-    const editor = host.env['VISUAL'] || host.env['EDITOR'] || 'vi';
-    // It may have arguments of its own.
-    const code = await host.execute(['sh', '-c', `${editor} "$1"`, 'sh', file], {}, { isInteractive: true });
+    const editor = host.env['VISUAL'] || host.env['EDITOR'] || (process.platform === 'win32' ? 'notepad' : 'vi');
+    const code = await host.execute(editorCommand(editor, file), {}, { isInteractive: true }).catch((error: Error) => {
+      isDone = true;
+      const variable = host.env['VISUAL'] ? 'VISUAL' : 'EDITOR';
+      throw new Exit(ExitCode.Error, `cannot start the editor (${error.message}): set ${variable} to an installed one`);
+    });
     const kept = `your text is in ${file}`;
     if (code !== 0)
       throw new Exit(ExitCode.Error, `${editor} has ended with code ${code}: ${name} stays as it is, and ${kept}`);
@@ -54,6 +58,20 @@ async function editKey(name: string, { session, limited }: Connected, { host }: 
   } finally {
     if (isDone) await rm(directory, { recursive: true, force: true });
   }
+}
+
+/** Windows drops a dot at the end of a name, and takes names such as `aux.json` for devices. */
+export function fileNameOf(key: string): string {
+  const name = basename(key).replace(/[^\w.-]|\.$/g, '_') || 'value';
+  return /^(?:con|prn|aux|nul|com\d|lpt\d)(?:\.|$)/i.test(name) ? `_${name}` : name;
+}
+
+/** @param editor  may have arguments of its own. Windows has no `sh` to split them; there, double quotes group words. */
+export function editorCommand(editor: string, file: string, platform: NodeJS.Platform = process.platform): string[] {
+  if (platform !== 'win32') return ['sh', '-c', `${editor} "$1"`, 'sh', file];
+  if (existsSync(editor)) return [editor, file];
+  const words = editor.match(/(?:"[^"]*"|[^\s"])+/g) ?? [editor];
+  return [...words.map((word) => word.replaceAll('"', '')), file];
 }
 
 /** Editors end the last line, which a value need not have. */
