@@ -32,28 +32,34 @@ export async function rewriteDatabase(
   await refuseRunningEtcd(dataDirectory, walDirectory);
   for (const name of await fileSystem.list(snap))
     if (name.startsWith(UNFINISHED)) await fileSystem.remove(`${snap}/${name}`);
-  const database = await DatabaseFile.open(fileSystem, `${snap}/db`);
+  // Closes the file after each use: Windows cannot replace an open file, and a reader caches the transaction id.
+  const withDatabase = async <T>(use: (database: DatabaseFile) => Promise<T>): Promise<T> => {
+    const database = await DatabaseFile.open(fileSystem, `${snap}/db`);
+    return use(database).finally(() => database.close());
+  };
   const path = `${snap}/${UNFINISHED}${host.uniqueName()}`;
   try {
-    const tables = await database.read({}, 'check', SmallTables.read);
-    if (!(await change(tables, database.sizeBytes))) return undefined;
-    const { sizeBytes: after, txid } = await database.read(options, 'write', async (reader) => ({
-      ...(await writeDatabase(fileSystem, path, bucketsOf(reader, { tables }))),
-      txid: reader.txid,
-    }));
+    const copy = await withDatabase(async (database) => {
+      const tables = await database.read({}, 'check', SmallTables.read);
+      if (!(await change(tables, database.sizeBytes))) return undefined;
+      return database.read(options, 'write', async (reader) => {
+        const { sizeBytes } = await writeDatabase(fileSystem, path, bucketsOf(reader, { tables }));
+        return { sizes: { before: database.sizeBytes, after: sizeBytes }, txid: reader.txid };
+      });
+    });
+    if (copy === undefined) return undefined;
     // etcd may have started meanwhile, or even stopped again.
     await refuseRunningEtcd(dataDirectory, walDirectory);
-    if ((await database.read({}, 'check', async (reader) => reader.txid)) !== txid) {
+    const txid = await withDatabase((database) => database.read({}, 'check', async (reader) => reader.txid));
+    if (txid !== copy.txid) {
       throw new OfflineError('OFFLINE_IN_USE', `${snap}/db was changed by another process meanwhile`);
     }
     await fileSystem.rename(path, `${snap}/db`);
     await fileSystem.syncDirectory(snap);
     await host.adoptOwner(dataDirectory);
-    return { before: database.sizeBytes, after };
+    return copy.sizes;
   } catch (error) {
     if (await fileSystem.exists(path)) await fileSystem.remove(path);
     throw error;
-  } finally {
-    await database.close();
   }
 }
