@@ -54,7 +54,11 @@ export async function syncPath(fileSystem: FileSystem, directory: string): Promi
   for (let path = parentOf(directory); parentOf(path) !== path; path = parentOf(path)) {
     const sync = fileSystem.syncDirectory(parentOf(path)).catch((error: unknown) => {
       // A parent without read permission cannot have been created by a process of this user.
-      if ((error as { code?: unknown }).code !== 'EACCES') throw error;
+      const { code } = error as { code?: unknown };
+      if (code === 'EACCES') return;
+      // A file system that cannot sync directories, such as autofs. If it were that of the log, the first sync would
+      // fail too. So this parent is above the mount point, where we have created nothing.
+      if (code !== 'EINVAL' && code !== 'ENOTSUP') throw error;
     });
     syncs.push(sync);
   }

@@ -1,4 +1,4 @@
-import {
+import fs, {
   constants,
   mkdtempSync,
   readdirSync,
@@ -11,10 +11,11 @@ import {
   writeFileSync,
 } from 'node:fs';
 import type { FileHandle } from 'node:fs/promises';
+import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import fc from 'fast-check';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { NodeFile, nodeFileSystem, nonBlockingFileSystem, syncDirectory } from './node-file-system.js';
 
 const isWindows = process.platform === 'win32';
@@ -41,7 +42,7 @@ describe('folders', () => {
     const deep = join(directory, 'a', 'b');
     await nodeFileSystem.makeDirectory(deep);
     await nodeFileSystem.makeDirectory(deep);
-    expect([modeOf(join(directory, 'a')), modeOf(deep)]).toEqual([0o700, 0o700]);
+    if (!isWindows) expect([modeOf(join(directory, 'a')), modeOf(deep)]).toEqual([0o700, 0o700]);
     writeFileSync(join(deep, 'file'), '');
     await expect(nodeFileSystem.makeDirectory(join(deep, 'file'))).rejects.toEqual(code('EEXIST'));
   });
@@ -51,8 +52,8 @@ describe('folders', () => {
   });
 
   it('list names sorted by code units, whatever the order on the disk', async () => {
-    for (const name of ['b', 'a', 'B', '10', '9', 'ä']) writeFileSync(join(directory, name), '');
-    expect(await nodeFileSystem.list(directory)).toEqual(['10', '9', 'B', 'a', 'b', 'ä']);
+    for (const name of ['b', 'a', 'C', '10', '9', 'ä']) writeFileSync(join(directory, name), '');
+    expect(await nodeFileSystem.list(directory)).toEqual(['10', '9', 'C', 'a', 'b', 'ä']);
     await expect(nodeFileSystem.list(join(directory, 'no'))).rejects.toEqual(code('ENOENT'));
   });
 
@@ -61,9 +62,27 @@ describe('folders', () => {
     await expect(nodeFileSystem.availableBytes!(join(directory, 'no'))).rejects.toEqual(code('ENOENT'));
   });
 
-  it('are synced, and report disk errors', async () => {
+  it.skipIf(isWindows)('are synced, and report disk errors', async () => {
     await nodeFileSystem.syncDirectory(directory);
     await expect(nodeFileSystem.syncDirectory(join(directory, 'no'))).rejects.toEqual(code('ENOENT'));
+  });
+
+  it.skipIf(isWindows).each([
+    ['EINVAL', 'read-only', 'ignored'],
+    ['EINVAL', 'writable', 'reported'],
+    ['EROFS', 'read-only', 'reported'],
+    ['EIO', 'read-only', 'reported'],
+  ])('a sync that fails with %s on a %s disk is %s', async (failure, disk, outcome) => {
+    const error = (code: string): Error => Object.assign(new Error(code), { code });
+    vi.spyOn(fs, 'fsync').mockImplementation((_, done) => done(error(failure)));
+    if (disk === 'read-only') vi.spyOn(fs.promises, 'access').mockRejectedValue(error('EROFS'));
+    syncBuiltinESMExports();
+    onTestFinished(() => {
+      vi.restoreAllMocks();
+      syncBuiltinESMExports();
+    });
+    const sync = nodeFileSystem.syncDirectory(directory);
+    await (outcome === 'ignored' ? sync : expect(sync).rejects.toEqual(code(failure)));
   });
 
   it('are not synced on Windows, where that is not possible', async () => {
@@ -95,11 +114,11 @@ describe('names', () => {
 });
 
 describe('open', () => {
-  it.skipIf(isWindows)('creates a file for the owner only, and fails if it exists', async () => {
+  it('creates a file for the owner only, and fails if it exists', async () => {
     const path = join(directory, 'file');
     const file = await nodeFileSystem.open(path, 'create');
     expect(file.path).toBe(path);
-    expect(modeOf(path)).toBe(0o600);
+    if (!isWindows) expect(modeOf(path)).toBe(0o600);
     await file.write([Buffer.from('x')], 0);
     await file.close();
     await expect(nodeFileSystem.open(path, 'create')).rejects.toEqual(code('EEXIST'));

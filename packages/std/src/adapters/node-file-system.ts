@@ -34,9 +34,20 @@ export async function syncDirectory(directory: string, platform: NodeJS.Platform
   try {
     // Not `sync` of the handle: under Yarn's Plug'n'Play, handles do not implement it.
     await promisify(fsync)(handle.fd);
+  } catch (error) {
+    // Read-only images (squashfs, EROFS) have no fsync, and no changes. A disk that became read-only after a failure
+    // reports EROFS or EIO instead.
+    if ((error as NodeJS.ErrnoException).code !== 'EINVAL' || !(await isMountedReadOnly(directory))) throw error;
   } finally {
     await handle.close();
   }
+}
+
+function isMountedReadOnly(directory: string): Promise<boolean> {
+  return fs.access(directory, constants.W_OK).then(
+    () => false,
+    (error: NodeJS.ErrnoException) => error.code === 'EROFS',
+  );
 }
 
 function openHandle(path: string, mode: 'read' | 'write' | 'create'): Promise<fs.FileHandle> {
