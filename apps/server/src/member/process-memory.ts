@@ -62,6 +62,8 @@ export const processMemory: ProcessMemory = {
     hotCacheBytes = bytes;
   },
   machineUse() {
+    // On macOS, `freemem` leaves out the file cache, so a machine that has run for a while always looks full.
+    if (process.platform === 'darwin') return undefined;
     const totalBytes = totalmem();
     return { totalBytes, usedBytes: totalBytes - freemem() };
   },

@@ -14,8 +14,8 @@ export interface ProcessMemory {
   ownBytes(): number;
   /** The heap and all buffers, garbage included. */
   allocatedBytes(): number;
-  /** The memory of the machine, and how much of it the system cannot reclaim. */
-  machineUse?(): MemoryUse;
+  /** The memory of the machine, and how much of it the system cannot reclaim; undefined if that is unknown. */
+  machineUse?(): MemoryUse | undefined;
   /** Called regularly with the size of the hot cache, so that garbage is not allowed to grow with it. */
   onHotCache?(bytes: number): void;
   /** Must make a garbage collection likely soon, and must not block. */
