@@ -21,8 +21,6 @@ jobs:
           - { os: macos-15, node: 24 }
           - { os: windows-2025, node: 24 }
     runs-on: ${{ matrix.os }}
-    # These systems are untested (docs/reference/platforms.md), so their results do not hold up a release.
-    continue-on-error: ${{ matrix.os != 'ubuntu-24.04' }}
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1

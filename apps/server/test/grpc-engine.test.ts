@@ -15,6 +15,7 @@ import { startTestMember, type TestMember } from '../src/testing/index.js';
 import { startProxy } from './proxies.js';
 
 const directory = mkdtempSync(join(tmpdir(), 'kontiki-engine-'));
+const hasUnixSockets = process.platform !== 'win32';
 const socketPath = join(directory, 'client.sock');
 let authority: Authority;
 let member: TestMember;
@@ -33,7 +34,11 @@ beforeAll(async () => {
     grpcEngine: 'grpc-js',
     // These values ask for nothing that grpc-js lacks.
     ...{ floodPause: 0, requestOrder: 'arrival', grpcKeepaliveMinTime: 0 },
-    listenClientUrls: [`http://127.0.0.1:${plain}`, `https://127.0.0.1:${secure}`, `unixs://${socketPath}`],
+    listenClientUrls: [
+      `http://127.0.0.1:${plain}`,
+      `https://127.0.0.1:${secure}`,
+      ...(hasUnixSockets ? [`unixs://${socketPath}`] : []),
+    ],
     listenMetricsUrls: `http://127.0.0.1:${metrics}`,
     listenPeerUrls: `http://127.0.0.1:${peer}`,
     certFile: file('server.crt', cert),
@@ -116,7 +121,7 @@ it('refuses a limit of pings for the proxy', async () => {
 });
 
 // Last, because it enables authentication.
-it('keeps the identities of clients apart that have no address', async () => {
+it.runIf(hasUnixSockets)('keeps the identities of clients apart that have no address', async () => {
   const admin = createClient({ endpoints: `http://127.0.0.1:${ports.plain}` });
   onTestFinished(() => admin.close());
   await admin.auth.users.add('root', { password: 'secret' });

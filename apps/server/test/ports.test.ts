@@ -10,6 +10,7 @@ import { InProcess } from './in-process.js';
 
 /** Each port is named by two URLs, with TLS and without, and answers every protocol that it offers there. */
 const PORTS = ['client', 'client-http', 'metrics', 'unix'] as const;
+const hasUnixSockets = process.platform !== 'win32';
 const servers: InProcess[] = [];
 const addresses = new Map<(typeof PORTS)[number], { readonly port: number } | { readonly socketPath: string }>();
 
@@ -21,7 +22,7 @@ beforeAll(async () => {
   const socketPath = `${shared.directory}/socket`;
   const apart = await InProcess.start([
     '--auto-tls',
-    `--listen-client-http-urls=${both(http)},unix://${socketPath},unixs://${socketPath}`,
+    `--listen-client-http-urls=${both(http)}${hasUnixSockets ? `,unix://${socketPath},unixs://${socketPath}` : ''}`,
     `--listen-metrics-urls=${both(metrics)}`,
   ]);
   servers.push(apart);
@@ -60,7 +61,8 @@ async function overHttp2(port: (typeof PORTS)[number], secure: boolean): Promise
   }
 }
 
-it.each(PORTS)('%s answers HTTP/1.1 and HTTP/2, with TLS and without', async (port) => {
+it.for(PORTS)('%s answers HTTP/1.1 and HTTP/2, with TLS and without', async (port, { skip }) => {
+  skip(port === 'unix' && !hasUnixSockets);
   expect(await overHttp1(port, false)).toBe(200);
   expect(await overHttp1(port, true)).toBe(200);
   expect(await overHttp2(port, true)).toBe(200);

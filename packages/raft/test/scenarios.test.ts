@@ -1,4 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { runScenario } from '../src/testing/scenario.js';
 
@@ -7,6 +8,6 @@ const folder = new URL('./scenarios/', import.meta.url);
 describe('scenarios: every output matches the file (rewritten by `vitest -u`)', () => {
   it.each(readdirSync(folder))('%s', async (file) => {
     const path = new URL(file, folder);
-    await expect(runScenario(readFileSync(path, 'utf8'))).toMatchFileSnapshot(path.pathname);
+    await expect(runScenario(readFileSync(path, 'utf8'))).toMatchFileSnapshot(fileURLToPath(path));
   });
 });

@@ -3,8 +3,10 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, wri
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { lockAmongHosts, lockBySocket } from '../src/adapters/node-directory-lock.js';
+import { lockAmongHosts, lockBySocket, lockDirectory } from '../src/adapters/node-directory-lock.js';
 import { type DirectoryLock, DirectoryLockedError } from '../src/index.js';
+
+const lockOnThisHost = process.platform === 'win32' ? lockDirectory : lockBySocket;
 
 let directory: string;
 const locks: DirectoryLock[] = [];
@@ -41,7 +43,7 @@ it('is taken over from an owner that no longer updates its file', async () => {
 
 it('is free immediately after an owner on the same host has ended', async () => {
   writeFileSync(join(directory, 'LOCK.7.beat'), 'a 4711 0123456789ab 5');
-  await lockOn('a', await lockBySocket(directory), Number.POSITIVE_INFINITY);
+  await lockOn('a', await lockOnThisHost(directory), Number.POSITIVE_INFINITY);
 });
 
 it('informs an owner that has lost the lock', async () => {
@@ -70,7 +72,7 @@ it('does not lock a copy of the directory', async () => {
   const copy = `${directory}-copy`;
   cpSync(directory, copy, { recursive: true });
   try {
-    const lock = await lockAmongHosts(copy, await lockBySocket(copy), 'a', { patienceMs: Number.POSITIVE_INFINITY });
+    const lock = await lockAmongHosts(copy, await lockOnThisHost(copy), 'a', { patienceMs: Number.POSITIVE_INFINITY });
     await lock.release();
   } finally {
     rmSync(copy, { recursive: true });

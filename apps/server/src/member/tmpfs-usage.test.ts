@@ -3,8 +3,9 @@ import { expect, it, onTestFinished } from 'vitest';
 import { availableMemoryBytes, processMemory } from './process-memory.js';
 
 const MIB = 2 ** 20;
+const hasTmpfs = process.platform === 'linux' && existsSync('/dev/shm');
 
-it.runIf(existsSync('/dev/shm'))('files on tmpfs count once, unless they fit beside the budget', () => {
+it.runIf(hasTmpfs)('files on tmpfs count once, unless they fit beside the budget', () => {
   const root = mkdtempSync('/dev/shm/kontiki-');
   onTestFinished(() => rmSync(root, { recursive: true }));
   const meters = [0, 8 * MIB].map((slack) =>

@@ -48,7 +48,7 @@ function optionsOf(more: readonly string[]): ServerOptions {
   return outcome.options;
 }
 
-it('lists all keys that every user can read in one warning', async () => {
+it.skipIf(isWindows)('lists all keys that every user can read in one warning', async () => {
   expect(await warned()).toEqual([[join(folder, 'open'), join(folder, 'token')]]);
 });
 
@@ -58,7 +58,7 @@ it.skipIf(isWindows)('logs nothing if the flag is set, or if no key is readable'
   expect(await warned()).toEqual([]);
 });
 
-it('ignores missing keys', async () => {
+it.skipIf(isWindows)('ignores missing keys', async () => {
   rmSync(join(folder, 'open'));
   expect(await warned()).toEqual([[join(folder, 'token')]]);
 });
@@ -66,5 +66,5 @@ it('ignores missing keys', async () => {
 it('cannot tell on Windows: nothing is logged, and a flag that needs it is rejected', async () => {
   expect(await warnedOn('win32')).toEqual([]);
   await expect(checkPermissions(join(folder, 'closed'), false, 'win32')).rejects.toThrow('on Windows');
-  await checkPermissions(join(folder, 'closed'), false, 'linux');
+  if (!isWindows) await checkPermissions(join(folder, 'closed'), false, 'linux');
 });

@@ -104,7 +104,7 @@ describe('the log', () => {
 
   it('names the output that cannot be opened', () => {
     const outputs = [{ kind: 'file', path: join(directory, 'none', 'a.log') }] as const;
-    expect(() => openLogger(options({ outputs }))).toThrow(/^cannot open log output ".*none\/a\.log": ENOENT/);
+    expect(() => openLogger(options({ outputs }))).toThrow(/^cannot open log output ".*none[\\/]+a\.log": ENOENT/);
   });
 
   it('rotates its file', async () => {

@@ -47,7 +47,7 @@ function open(options: Partial<LogRotationOptions> = {}, name = 'kontiki.log'): 
 const names = (): readonly string[] => readdirSync(directory).sort();
 
 describe('a rotating log file', () => {
-  it.skipIf(isWindows)('is renamed before it exceeds its limit, without losing data', async () => {
+  it('is renamed before it exceeds its limit, without losing data', async () => {
     const file = open();
     for (let i = 0; i < 10; i++) await file.append(CHUNK);
     await file.close();
@@ -61,7 +61,7 @@ describe('a rotating log file', () => {
     const sizes = names().map((name) => statSync(join(directory, name)).size);
     expect(Math.max(...sizes)).toBeLessThanOrEqual(1024 * 1024);
     expect(sizes.reduce((sum, size) => sum + size)).toBe(10 * CHUNK.length);
-    expect(statSync(join(directory, 'kontiki.log')).mode & 0o777).toBe(0o600);
+    if (!isWindows) expect(statSync(join(directory, 'kontiki.log')).mode & 0o777).toBe(0o600);
     expect(troubles).toEqual([]);
   });
 

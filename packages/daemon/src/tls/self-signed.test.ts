@@ -46,12 +46,12 @@ describe('its files', () => {
   });
   afterEach(() => rmSync(directory, { recursive: true }));
 
-  it.skipIf(isWindows)('are kept while they are valid, then replaced', async () => {
+  it('are kept while they are valid, then replaced', async () => {
     const options = { hosts: ['127.0.0.1'], years: 1, nowMs: NOW };
     const place = join(directory, 'fixtures', 'client');
     const { certFile, keyFile } = await selfSignedFiles(place, options);
     const first = readFileSync(certFile, 'utf8');
-    expect([statSync(place).mode & 0o777, statSync(keyFile).mode & 0o777]).toEqual([0o700, 0o600]);
+    if (!isWindows) expect([statSync(place).mode & 0o777, statSync(keyFile).mode & 0o777]).toEqual([0o700, 0o600]);
     const again = async (change: object): Promise<boolean> => {
       await selfSignedFiles(place, { ...options, ...change });
       const same = readFileSync(certFile, 'utf8') === first;

@@ -86,6 +86,7 @@ it.skipIf(isWindows)('leaves the files of etcd as they are, before and after the
 
 it('changes nothing on Windows, whose files have no modes', async () => {
   chmodSync(folder, 0o755);
+  const { mode } = statSync(folder);
   await restrictDataDirectory({ dataDirectory: folder }, noopLogger, 'win32');
-  expect(statSync(folder).mode & 0o777).toBe(0o755);
+  expect(statSync(folder).mode).toBe(mode);
 });

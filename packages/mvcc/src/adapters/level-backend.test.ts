@@ -72,6 +72,7 @@ describe('LevelBackend', () => {
     expect(rows).toEqual(['\x01']);
     await again.close();
     await expect(openLevelBackend({ db })).rejects.toMatchObject({ code: 'CORRUPT' });
+    await db.close();
   });
 
   it('fails all calls after a commit has failed', async () => {
