@@ -178,6 +178,17 @@ describe('edit and diff', () => {
     );
   });
 
+  it('says how to choose another editor if it cannot be started', async () => {
+    const execute: RunOptions['execute'] = async (command) => {
+      if (!command.join(' ').includes('installed-editor')) throw new Error('not found');
+      return 0;
+    };
+    const { stderr } = await ctl('edit ini', { execute, env: { VISUAL: 'missing' } });
+    const variable = /cannot start the editor \(not found\): set (\w+) /.exec(stderr)![1]!;
+    const env = { VISUAL: 'missing', [variable]: 'installed-editor' };
+    expect((await ctl('edit ini', { execute, env })).stdout).toBe('ini is unchanged\n');
+  });
+
   it('says where the text is after a refusal', async () => {
     const { stderr } = await ctl(
       'edit ini',

@@ -47,7 +47,9 @@ export async function reopened(release: string, end: End): Promise<Content> {
     kind: 'kontiki',
     prepare: (directory) => {
       mkdirSync(directory, { recursive: true });
-      execFileSync('tar', ['-xzf', join(RELEASES, release, `${end}.tar.gz`), '-C', directory]);
+      // Without paths as arguments: the tar of Git for Windows takes `C:` for a host.
+      const input = readFileSync(join(RELEASES, release, `${end}.tar.gz`));
+      execFileSync('tar', ['-xzf', '-'], { cwd: directory, input });
     },
   });
   try {
