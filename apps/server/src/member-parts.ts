@@ -11,6 +11,7 @@ import type { Finding } from './maintenance/corruption-check.js';
 import type { EmergencyCompaction } from './maintenance/emergency-compaction.js';
 import type { Candidacies } from './membership/candidacy.js';
 import type { MembershipChanges } from './membership/membership-changes.js';
+import type { PeerGuard } from './membership/peer-guard.js';
 import type { Rebuilds, RejoinReadiness } from './membership/rebuilds.js';
 import type { MemoryGuard } from './memory/memory-guard.js';
 import type { Trouble, TroubleKind } from './observability/trouble.js';
@@ -48,6 +49,7 @@ export interface MemberParts {
   readonly rebuilds: Rebuilds;
   readonly clusterTrouble: ClusterTrouble;
   readonly candidacies: Candidacies;
+  readonly peerGuard: PeerGuard;
   /** Asks the other members. @returns the names of those that respond and do not enforce prefix quotas */
   readonly membersWithoutQuotas: () => Promise<string[]>;
   /** Absent without `--emergency-compaction-retention`. */

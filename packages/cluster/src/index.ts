@@ -9,6 +9,7 @@ export {
   rejoinCluster,
   resolveInitialMembers,
 } from './bootstrap.js';
+export { createIdentity, EMPTY_ORIGIN, type IdentityReport, identityToPropose, UNKNOWN_ORIGIN } from './identity.js';
 export { checkBootstrap, parseInitialCluster, resolveAll } from './initial-cluster.js';
 export { decodeMemberChange, describeMember, encodeMemberChange, parseMember } from './member-change.js';
 export { clusterId, hexId, memberId, type Sha1 } from './member-id.js';
@@ -22,6 +23,16 @@ export {
   NO_DOWNGRADE,
   type PersistedMembership,
 } from './membership.js';
+export {
+  type HistoryMismatch,
+  judgePeer,
+  type LocalFacts,
+  mayBeWiped,
+  PEER_ROLES,
+  type PeerProfile,
+  type PeerRole,
+  type PeerVerdict,
+} from './peer-rules.js';
 export {
   decodeRebuild,
   encodeRebuild,

@@ -38,7 +38,10 @@ export function parseMember(id: bigint, text: string): Member {
 }
 
 /** Returns etcd's JSON of a member. */
-export function describeMember(member: Member, more: { readonly isPromote?: true } = {}): string {
+export function describeMember(
+  member: Member,
+  more: { readonly isPromote?: true; readonly clusterIdentity?: string | undefined } = {},
+): string {
   const json: MemberJson = {
     peerURLs: member.peerUrls,
     ...(member.isLearner && { isLearner: true }),

@@ -45,11 +45,13 @@ export interface PersistedMembership {
   readonly clusterVersion: string | undefined;
   /** Absent if no downgrade has ever been enabled. */
   readonly downgrade?: Downgrade | undefined;
+  readonly identity?: string | undefined;
 }
 
 /** Stores the membership. Each change must be written in the same batch as the applied index of its entry. */
 export interface MemberStore {
-  saveMember(member: Member): void;
+  /** Must store the identity of the cluster with the member, so that a restore discards both. */
+  saveMember(member: Member, identity?: string): void;
   /** Must remember the id as removed, with its rebuild. */
   removeMember(id: bigint, rebuild?: Rebuild): void;
   saveClusterVersion(version: string): void;
@@ -70,6 +72,8 @@ export class Membership {
   #rebuilds: Map<bigint, Rebuild> = new Map();
   #clusterVersion: string | undefined;
   #downgrade: Downgrade = NO_DOWNGRADE;
+  #identity: string | undefined;
+  #onIdentity: () => void = () => {};
   #onClusterVersion: (version: string) => void = () => {};
   readonly #onChange: (() => void)[] = [];
 
@@ -92,6 +96,16 @@ export class Membership {
 
   get downgrade(): Downgrade {
     return this.#downgrade;
+  }
+
+  /** The random identity of the cluster. Unlike the rest, some members can lack it while others have it. */
+  get identity(): string | undefined {
+    return this.#identity;
+  }
+
+  /** Whether no member has published client URLs since the bootstrap or restore, so no identity can have been chosen. */
+  get isUnused(): boolean {
+    return this.#removed.size === 0 && this.list().every(({ clientUrls }) => clientUrls.length === 0);
   }
 
   get hasLearners(): boolean {
@@ -179,6 +193,13 @@ export class Membership {
     if (member !== undefined) this.#save({ ...member, name, clientUrls });
   }
 
+  setIdentity(identity: string): void {
+    const isNew = identity !== this.#identity;
+    this.#identity = identity;
+    if (isNew) for (const member of this.list()) this.#save(member);
+    this.#onIdentity();
+  }
+
   /** @throws ClusterTooNewError if this server does not support the version; nothing is changed then */
   setClusterVersion(version: string): void {
     checkClusterVersion(version);
@@ -205,12 +226,25 @@ export class Membership {
     if (this.#clusterVersion !== undefined) listener(this.#clusterVersion);
   }
 
+  /** Calls `listener` after each {@link setIdentity}, which every publication repeats. */
+  onIdentity(listener: () => void): void {
+    this.#onIdentity = listener;
+  }
+
   /** Calls `listener` after every membership change. */
   onChange(listener: () => void): void {
     this.#onChange.push(listener);
   }
 
-  #load({ members, removed, rebuilds = [], clusterVersion, downgrade = NO_DOWNGRADE }: PersistedMembership): void {
+  #load({
+    members,
+    removed,
+    rebuilds = [],
+    clusterVersion,
+    downgrade = NO_DOWNGRADE,
+    identity,
+  }: PersistedMembership): void {
+    this.#identity = identity;
     this.#members = new Map(members.map((member) => [member.id, member]));
     this.#removed = new Set(removed);
     this.#rebuilds = new Map(rebuilds.map((rebuild) => [rebuild.id, rebuild]));
@@ -225,7 +259,7 @@ export class Membership {
 
   #save(member: Member): void {
     this.#members.set(member.id, member);
-    this.#store.saveMember(member);
+    this.#store.saveMember(member, this.#identity);
   }
 
   #remove(id: bigint, plan: RebuildPlan | undefined): void {

@@ -37,6 +37,8 @@ const OLDER = ['etcdserverpb.Request', 'etcdserverpb.InternalRaftRequest.v2'];
 const OWN = [
   'kontikipb',
   'etcdserverpb.MemberAddRequest.autoPromote',
+  'membershippb.ClusterMemberAttrSetRequest.candidate_identity',
+  'membershippb.ClusterMemberAttrSetRequest.cluster_identity',
   'etcdserverpb.StatusResponse.limits',
   'etcdserverpb.Limit',
 ];

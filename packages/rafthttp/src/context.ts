@@ -65,8 +65,8 @@ export interface PeerEvents {
   reportSnapshot(id: bigint, delivered: boolean): void;
   /** Called when the process of a member seems to have ended, judging by its connections. */
   reportProcessExit(id: bigint): void;
-  /** Called when a member of this cluster sends a message for another member, or is unknown and requests a stream. */
-  reportUnexpectedSender?(from: bigint): void;
+  /** Called when a member of this cluster sends a message for another member. */
+  reportMisaddressed?(message: Message): void;
   /** Whether `id` belongs to a removed member. */
   isRemoved(id: bigint): boolean;
   /** Called when a peer responds that this member was removed. May be called repeatedly. */

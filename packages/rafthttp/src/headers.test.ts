@@ -71,7 +71,7 @@ describe('an error response', () => {
 });
 
 it('members with different origins are advised to compare their data, and to replace none', () => {
-  const own = mismatchOf({ ...good, 'x-kontiki-origin': 'a' }, { ...identity, origin: 'b' })!;
+  const own = mismatchOf(good, { ...identity, admission: { profile: () => ({ id: 1n }), check: () => 'origin' } })!;
   const ofEarlierRelease =
     'the members were restored from different points, or one was not restored; restore all of them';
   expect(own).toMatch(/delete nothing.*kontikictl doctor/);

@@ -1,16 +1,21 @@
 import type { IncomingHttpHeaders } from 'node:http';
-import { hexId } from '@kontiki/cluster';
+import { type HistoryMismatch, hexId, type PeerProfile } from '@kontiki/cluster';
+import { parseProfile, profileHeaders } from './profile-headers.js';
+
+/** Tells the members of this cluster from those of another one with the same cluster id. */
+export interface PeerAdmission {
+  /** Must describe this member as it is now. */
+  profile(): PeerProfile;
+  /** Called for each request of a peer, and for its responses to stream requests. @returns why it is rejected */
+  check(peer: PeerProfile, urls?: readonly string[]): HistoryMismatch | undefined;
+}
 
 /** Identity and versions of this member, sent with every request to a peer. */
 export interface LocalPeerInfo {
   readonly memberId: bigint;
   readonly clusterId: bigint;
-  /** Founders with different origins were restored from different data, and refuse each other. Default: none, which fits all. */
-  readonly origin?: string | undefined;
-  /** Whether this member has data of no known origin: it has joined later, or another program has founded it. */
-  readonly hasUnknownOrigin?: boolean | undefined;
-  /** The members that were restored with this one, until it has a leader. They are refused if their origin is unknown. */
-  readonly cofounders?: (() => readonly bigint[]) | undefined;
+  /** Default: every peer with this cluster id is admitted. */
+  readonly admission?: PeerAdmission | undefined;
   /** The compatible etcd version, for example `3.6.14`. */
   readonly serverVersion: string;
   /** The oldest supported version of a peer, for example `3.0.0`. */
@@ -18,20 +23,20 @@ export interface LocalPeerInfo {
 }
 
 /** Reason why a request is rejected. The first two texts are etcd's, because the sender recognizes them. */
-export type Mismatch = 'incompatible version' | 'cluster ID mismatch' | typeof OTHER_ORIGIN;
+export type Mismatch = 'incompatible version' | 'cluster ID mismatch' | typeof OTHER_ORIGIN | typeof OTHER_IDENTITY;
 
+export const OTHER_IDENTITY = 'another cluster identity: one side was created again or restored without the other';
 const ORIGINS_DIFFER = 'the members were restored from different points, or one was not restored';
 const OTHER_ORIGIN: `${typeof ORIGINS_DIFFER}. ${string}` = `${ORIGINS_DIFFER}. Either side may have the data that you need, so delete nothing. Run "kontikictl doctor" with the endpoints of all members to see what each holds`;
 
 /** A {@link Mismatch}, named for programs. */
-export type RefusalReason = 'version' | 'cluster-id' | 'origin';
+export type RefusalReason = 'version' | 'cluster-id' | HistoryMismatch;
 
 export function refusalReasonOf(mismatch: Mismatch): RefusalReason {
   if (mismatch === 'incompatible version') return 'version';
+  if (mismatch === OTHER_IDENTITY) return 'identity';
   return mismatch === 'cluster ID mismatch' ? 'cluster-id' : 'origin';
 }
-
-const UNKNOWN_ORIGIN = 'unknown';
 
 /** The sender of a request, as its headers describe it. */
 export interface SenderInfo {
@@ -54,8 +59,6 @@ export function hasProposalTermHeader(headers: IncomingHttpHeaders): boolean {
 
 /** Headers of every request to a peer. */
 export function requestHeaders(identity: LocalPeerInfo, ownPeerUrls: readonly string[]): Record<string, string> {
-  const origin = identity.hasUnknownOrigin === true ? UNKNOWN_ORIGIN : identity.origin;
-  const cofounders = cofoundersOf(identity).join(',');
   return {
     'X-Server-From': hexId(identity.memberId),
     'X-Server-Version': identity.serverVersion,
@@ -63,8 +66,7 @@ export function requestHeaders(identity: LocalPeerInfo, ownPeerUrls: readonly st
     'X-Etcd-Cluster-ID': hexId(identity.clusterId),
     'X-PeerURLs': ownPeerUrls.join(','),
     ...PROPOSAL_TERM_HEADER,
-    ...(origin !== undefined && { 'X-Kontiki-Origin': origin }),
-    ...(cofounders !== '' && { 'X-Kontiki-Cofounders': cofounders }),
+    ...profileHeaders(identity.admission?.profile()),
   };
 }
 
@@ -80,20 +82,18 @@ export function mismatchOf(headers: IncomingHttpHeaders, identity: LocalPeerInfo
   if (server < versionOf(identity.minClusterVersion)!) return 'incompatible version';
   if (minCluster > versionOf(identity.serverVersion)!) return 'incompatible version';
   if (!isOurCluster(headers, identity)) return 'cluster ID mismatch';
-  return isOtherOrigin(headers, identity) ? OTHER_ORIGIN : undefined;
+  const sender = parseId(single(headers['x-server-from'])) ?? 0n;
+  return historyMismatchOf(sender, headers, identity);
 }
 
-/** Both sides must come to one answer, because messages also flow in the response to a request. */
-function isOtherOrigin(headers: IncomingHttpHeaders, identity: LocalPeerInfo): boolean {
-  const origin = headers['x-kontiki-origin'];
-  if (origin === UNKNOWN_ORIGIN) return cofoundersOf(identity).includes(single(headers['x-server-from']));
-  if (identity.hasUnknownOrigin === true)
-    return single(headers['x-kontiki-cofounders']).split(',').includes(hexId(identity.memberId));
-  return origin !== undefined && origin !== (identity.origin ?? origin);
-}
-
-function cofoundersOf(identity: LocalPeerInfo): string[] {
-  return identity.cofounders?.().map((id) => hexId(id)) ?? [];
+/** Checks the profile in the headers of a request or a response. */
+export function historyMismatchOf(
+  peer: bigint,
+  headers: IncomingHttpHeaders,
+  { admission }: LocalPeerInfo,
+): Mismatch | undefined {
+  const mismatch = admission?.check(parseProfile(peer, headers), parseSenderInfo(headers)?.urls);
+  return mismatch && (mismatch === 'identity' ? OTHER_IDENTITY : OTHER_ORIGIN);
 }
 
 /** Whether a response comes from a member of this cluster. Another process may have taken over the address. */

@@ -2,8 +2,9 @@
 export type { OutgoingFiles, PeerEvents, SnapshotFilesPort, SnapshotPort } from './context.js';
 export { createDialer, type Dialer, type DialOptions, peerUrls, plainDialer, requestTarget } from './dial.js';
 export { PeerError } from './errors.js';
-export type { RefusalReason } from './headers.js';
+export type { PeerAdmission, RefusalReason } from './headers.js';
 export type { PeerMetrics } from './metrics.js';
+export { IDENTITY_HEADER } from './profile-headers.js';
 export { PeerTransport } from './transport.js';
 export type { FilesOffer } from './wire/files-offer.js';
 export { MessageDecoder, MessageEncoder } from './wire/message-stream.js';

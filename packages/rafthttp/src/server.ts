@@ -7,6 +7,7 @@ import { PeerError } from './errors.js';
 import {
   type Mismatch,
   mismatchOf,
+  OTHER_IDENTITY,
   PROPOSAL_TERM_HEADER,
   parseId,
   parseSenderInfo,
@@ -14,6 +15,7 @@ import {
   type SenderInfo,
 } from './headers.js';
 import { PROBING_PATH, probeResponse } from './prober.js';
+import { profileHeaders } from './profile-headers.js';
 import { NO_CONTENT, rejectionResponse, SnapshotReceiver } from './snapshot-receiver.js';
 import type { StreamKind } from './stream-reader.js';
 import { validateSender } from './validate-sender.js';
@@ -120,7 +122,7 @@ export class PeerServer {
       if (rejection !== undefined) {
         metrics.receivedFailures(remote).add();
         logger.warn('rejected a raft message', { 'remote-peer-id': remote, reason: rejection });
-        if (rejection === 'mismatch') events.reportUnexpectedSender?.(message.from);
+        if (rejection === 'mismatch') events.reportMisaddressed?.(message);
         return rejectionResponse(rejection);
       }
       events.receive(message);
@@ -166,6 +168,7 @@ export class PeerServer {
     const headers = {
       'X-Server-Version': identity.serverVersion,
       'X-Etcd-Cluster-ID': hexId(identity.clusterId),
+      ...(!this.#stopped && profileHeaders(identity.admission?.profile())),
     };
     const stream = this.#checkStreamRequest(request, rest);
     if ('rejection' in stream) {
@@ -203,7 +206,6 @@ export class PeerServer {
       const sender = parseSenderInfo(request.headers);
       if (sender?.id === id) this.#peers.onSender(sender);
       logger.warn('failed to find remote peer in cluster', about);
-      events.reportUnexpectedSender?.(id);
       return reject(404, 'error sender not found');
     }
     if (request.headers['x-raft-to'] !== hexId(identity.memberId)) {
@@ -218,6 +220,8 @@ export class PeerServer {
     const { logger, refusals } = this.#context;
     const id = parseId(String(headers['x-server-from']));
     if (id !== undefined) refusals?.record(id, refusalReasonOf(mismatch));
+    // The admission logs this one itself, with what each side holds.
+    if (mismatch === OTHER_IDENTITY) return textResponse(412, mismatch);
     logger.warn(`rejected a request of a peer: ${mismatch}`, {
       'remote-peer-server-name': headers['x-server-from'],
       'remote-peer-server-version': headers['x-server-version'],

@@ -4,7 +4,7 @@ import type { Message } from '@kontiki/raft';
 import { backoffMs, messageOf, type Timer } from '@kontiki/std';
 import type { PeerContext } from './context.js';
 import { hostHeader, type UrlPicker } from './dial.js';
-import { isOurCluster, parseRejection, requestHeaders } from './headers.js';
+import { historyMismatchOf, isOurCluster, OTHER_IDENTITY, parseRejection, requestHeaders } from './headers.js';
 import type { Traffic } from './metrics.js';
 import type { ResponseHead } from './response-parser.js';
 import { requestStream, type StreamRequest } from './stream-request.js';
@@ -157,7 +157,13 @@ export class StreamReader {
       this.#lost(request, url, 'the response is not from a member of this cluster');
       return undefined;
     }
-    const { traffic, onUp } = this.#options;
+    const { peer, traffic, onUp } = this.#options;
+    // This member may have got its identity since it sent the request.
+    const mismatch = historyMismatchOf(peer, headers, this.#context.identity);
+    if (mismatch !== undefined) {
+      this.#lost(request, url, mismatch);
+      return undefined;
+    }
     const decoder = this.#options.createDecoder();
     const emit = (message: Message | undefined): void => this.#onMessage(message);
     this.#failures = 0;
@@ -198,6 +204,8 @@ export class StreamReader {
         if (text.length < MAX_ERROR_BYTES) text += Buffer.from(bytes).toString('latin1');
       },
       end: () => {
+        // A peer that does not list this member sends no requests, so only its response shows what it holds.
+        if (text.startsWith(OTHER_IDENTITY)) historyMismatchOf(this.#options.peer, headers, identity);
         const rejection = parseRejection(statusCode, headers, text, identity);
         this.#lost(request, url, rejection === 'removed' ? 'this member was removed' : rejection.reason);
         if (rejection === 'removed') events.onRemoved();

@@ -37,18 +37,18 @@ export class PeerTransport implements Transport {
   #stopped = false;
 
   constructor(options: PeerTransportOptions) {
-    const { memberId, clusterId, origin, hasUnknownOrigin, cofounders, serverVersion, minClusterVersion } = options;
+    const { memberId, clusterId, admission, serverVersion, minClusterVersion } = options;
     const whileRunning = (run: () => void): void => {
       if (!this.#stopped) run();
     };
     this.#context = {
-      identity: { memberId, clusterId, origin, hasUnknownOrigin, cofounders, serverVersion, minClusterVersion },
+      identity: { memberId, clusterId, admission, serverVersion, minClusterVersion },
       ownPeerUrls: () => options.ownPeerUrls(),
       events: {
         receive: (message) => whileRunning(() => options.receive(message)),
         reportUnreachable: (id) => whileRunning(() => options.reportUnreachable(id)),
         reportSnapshot: (id, delivered) => whileRunning(() => options.reportSnapshot(id, delivered)),
-        reportUnexpectedSender: (from) => whileRunning(() => options.reportUnexpectedSender?.(from)),
+        reportMisaddressed: (message) => whileRunning(() => options.reportMisaddressed?.(message)),
         reportProcessExit: (id) => whileRunning(() => options.reportProcessExit(id)),
         isRemoved: (id) => options.isRemoved(id),
         onRemoved: () => whileRunning(() => options.onRemoved()),

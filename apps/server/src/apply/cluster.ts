@@ -5,13 +5,15 @@ import { type Reply, revisionHeader } from '@kontiki/rules';
 import { type Condition, ServerError } from '../errors.js';
 import type { State } from './state.js';
 
-/** Stores the name and client URLs that a started member has published. */
+/** Stores the name and client URLs that a started member has published, and the identity of the cluster. */
 export function applyPublish(request: membership.ClusterMemberAttrSetRequest, state: State): Reply {
-  state.membership.setAttributes(
-    request.memberID,
-    request.memberAttributes?.name ?? '',
-    request.memberAttributes?.clientUrls ?? [],
-  );
+  const { name = '', clientUrls = [] } = request.memberAttributes ?? {};
+  const isFirst = state.membership.isUnused;
+  state.membership.setAttributes(request.memberID, name, clientUrls);
+  // Members of every version must be able to tell afterwards that a later candidate is not the first.
+  const candidate = isFirst && !state.membership.isUnused ? request.candidateIdentity : undefined;
+  const identity = request.clusterIdentity ?? state.membership.identity ?? candidate;
+  if (identity !== undefined) state.membership.setIdentity(identity);
   return { header: revisionHeader(state.store.revision) };
 }
 

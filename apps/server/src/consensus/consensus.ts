@@ -1,6 +1,6 @@
 import type { Identity } from '@kontiki/auth';
 import type { Downgrade, Membership } from '@kontiki/cluster';
-import { type EncodedOperation, rpc } from '@kontiki/proto';
+import { type EncodedOperation, type membership, rpc } from '@kontiki/proto';
 import { NO_NODE, type RaftDriver, type RaftStatus } from '@kontiki/raft';
 import type { CompactionReply, Reply, Request } from '@kontiki/rules';
 import type { Clock } from '@kontiki/std';
@@ -25,6 +25,8 @@ export interface ConsensusDependencies {
   readonly ids: RequestIds;
   readonly store: { readonly revision: number; readonly paused?: Promise<void> | undefined };
   readonly membership: Membership;
+  /** What an initial member offers as the identity of its new cluster. */
+  readonly candidateIdentity?: string | undefined;
   readonly trouble: Trouble;
   readonly minLeaseTtlSeconds: number;
   readonly isReadReplica: boolean;
@@ -197,9 +199,18 @@ export class Consensus {
     return this.alarm({ action: rpc.AlarmRequest_AlarmAction.DEACTIVATE, memberID, alarm }, NEVER_RETRIED);
   }
   publish(name: string, clientUrls: readonly string[], memberID: bigint = this.memberId): Promise<Reply> {
+    const candidateIdentity = this.#dependencies.membership.isUnused ? this.#dependencies.candidateIdentity : undefined;
     return this.#propose({
-      clusterMemberAttrSet: { memberID, memberAttributes: { name, clientUrls: [...clientUrls] } },
+      clusterMemberAttrSet: { memberID, memberAttributes: { name, clientUrls: [...clientUrls] }, candidateIdentity },
     });
+  }
+  /**
+   * For etcd and earlier releases, the entry only publishes the attributes of this member again.
+   * @param term  as for {@link setClusterVersion}; absent on a follower
+   */
+  setIdentity(memberAttributes: membership.Attributes, clusterIdentity: string, term?: number): Promise<Reply> {
+    const clusterMemberAttrSet = { memberID: this.memberId, memberAttributes, clusterIdentity };
+    return this.#propose({ clusterMemberAttrSet }, { ...NEVER_RETRIED, term });
   }
   /** Proposed only while this member leads in `term`: a deposed leader may not know the current version. */
   setClusterVersion(ver: string, term: number): Promise<Reply> {

@@ -6,7 +6,7 @@ import { RefusedPeers } from '../observability/refused-peers.js';
 import { options } from '../testing/parse-options.js';
 import { type SelfReportPorts, selfReportHandler } from './self-report.js';
 
-const PUBLIC = ['id', 'revision', 'keys', 'refusedPeers'];
+const PUBLIC = ['id', 'revision', 'keys', 'refusedPeers', 'identity', 'identityConflicts'];
 const ALL = [...PUBLIC, 'settings', 'troubleReasons', 'sizes'];
 
 /** Like a member without a leader, it admits root and never confirms a denial. */
@@ -24,7 +24,12 @@ it.each<[string, Partial<HttpRequest> & { hasAuth?: boolean; isServing?: boolean
   ["a web page with root's certificate", { identity: 'root', headers: { origin: 'https://example.com' } }, PUBLIC],
 ])('reports only what is permitted to %s', async (_, { hasAuth = true, isServing = true, ...request }, fields) => {
   const handler = selfReportHandler({
-    member: { consensus: { memberId: 1n }, store: { revision: 1, size: 0 }, trouble: { kinds: [] } },
+    member: {
+      consensus: { memberId: 1n },
+      store: { revision: 1, size: 0 },
+      trouble: { kinds: [] },
+      peerGuard: { identity: 'empty-1', conflicts: [] },
+    },
     settings: reportedSettingsOf(options([])),
     refusedPeers: { list: () => [] },
     gate: { isOpen: isServing },

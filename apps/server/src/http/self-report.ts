@@ -14,7 +14,7 @@ import type { RangeScheduler } from '../reads/range-scheduler.js';
 const AUTHORIZATION_TIMEOUT_MS = 500;
 
 export interface SelfReportPorts {
-  readonly member: Parts<'consensus' | 'store' | 'memory' | 'trouble'>;
+  readonly member: Parts<'consensus' | 'store' | 'memory' | 'trouble' | 'peerGuard'>;
   readonly settings: ReportedSettings;
   readonly refusedPeers: Pick<RefusedPeers, 'list'>;
   readonly gate: Pick<ClientGate, 'isOpen'>;
@@ -25,18 +25,25 @@ export interface SelfReportPorts {
 
 /**
  * `/self-report`: what this member knows about itself. It needs no leader, and uses HTTP because a member that cannot
- * join its cluster serves no gRPC. Callers other than root get only ids and counts, as in the metrics.
+ * join its cluster serves no gRPC. Callers other than root get no more than the metrics show.
  */
 export function selfReportHandler(ports: SelfReportPorts): HttpHandler {
   const { member, settings, refusedPeers, authorizer } = ports;
   return onlyGet(async (request) => {
-    const { consensus, store, memory, trouble } = member;
+    const { consensus, store, memory, trouble, peerGuard } = member;
     const report = {
       id: hexId(consensus.memberId),
       revision: store.revision,
       keys: countKeys(store),
       memoryEstimateBytes: memory && estimatedBytes(memory.stored),
       refusedPeers: refusedPeers.list(),
+      identity: peerGuard.identity,
+      identityConflicts: peerGuard.conflicts.map(({ id, peerUrl, revision, keys }) => ({
+        id: hexId(id),
+        peerUrl,
+        revision,
+        keys,
+      })),
       ...((await maySeeAll(ports, request)) && {
         settings: { ...settings, authentication: !authorizer.isOpen },
         troubleReasons: Object.fromEntries(trouble.kinds.map((kind) => [kind, trouble.reasonOf(kind)])),

@@ -1,4 +1,5 @@
 import type { Passwords } from '@kontiki/auth';
+import { createIdentity } from '@kontiki/cluster';
 import { Lessor } from '@kontiki/lease';
 import { Consensus } from '../consensus/consensus.js';
 import { LeaseForwarder } from '../consensus/lease-forwarder.js';
@@ -15,6 +16,7 @@ import { MembershipChanges } from '../membership/membership-changes.js';
 import { Rebuilds } from '../membership/rebuilds.js';
 import type { MemoryGuard } from '../memory/memory-guard.js';
 import type { MemberSnapshots } from '../storage/snapshots.js';
+import { acquireIdentity } from './acquire-identity.js';
 import type { MemberTables } from './load-tables.js';
 import type { MemberStorage } from './open-storage.js';
 import { rejoinReadiness } from './removal.js';
@@ -75,6 +77,7 @@ export function createParts(context: StartContext, inputs: Inputs): CreatedParts
     ids,
     store,
     membership,
+    candidateIdentity: storage.origin && createIdentity(storage.origin, dependencies.random),
     trouble,
     minLeaseTtlSeconds: options.limits.minLeaseTtlSeconds,
     isReadReplica: options.clustering.isReadReplica === true,
@@ -93,6 +96,7 @@ export function createParts(context: StartContext, inputs: Inputs): CreatedParts
     ...{ consensus, store, leases, auth, membership, alarms, database, snapshots, quota, trouble, clusterTrouble },
     ...createProcedures(context, { ...inputs, consensus, clusterTrouble, proposer, passwords }),
     memory: inputs.memory,
+    peerGuard: raft.peerGuard,
     async membersWithoutQuotas() {
       const others = membership.list().filter(({ id }) => id !== memberId);
       const statuses = await Promise.all(
@@ -104,6 +108,7 @@ export function createParts(context: StartContext, inputs: Inputs): CreatedParts
     installer: inputs.raft.installer,
     rejoinReadiness: (sizeBytes) => rejoinReadiness(context, storage.dataDir, sizeBytes),
   };
+  acquireIdentity(context, parts);
   return { parts, proposer };
 }
 

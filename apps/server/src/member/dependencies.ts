@@ -1,13 +1,13 @@
 import type { Passwords } from '@kontiki/auth';
 import type { JwtTokens } from '@kontiki/auth/node';
-import type { Member as ClusterMember, KnownMember, Removal, Sha1 } from '@kontiki/cluster';
+import type { Member as ClusterMember, IdentityReport, KnownMember, Removal, Sha1 } from '@kontiki/cluster';
 import type { CreateGrpcEngine } from '@kontiki/daemon/grpc';
 import type { FoundDatabase, Sha256 } from '@kontiki/datadir';
 import type { MvccMetrics, MvccOptions } from '@kontiki/mvcc';
 import type { CanReplay, FileBackendOptions, ReadView } from '@kontiki/mvcc/files';
 import type { rpc } from '@kontiki/proto';
 import type { RaftOptions, Scheduler, Transport } from '@kontiki/raft';
-import type { PeerEvents } from '@kontiki/rafthttp';
+import type { PeerAdmission, PeerEvents } from '@kontiki/rafthttp';
 import type { Request } from '@kontiki/rules';
 import type { Clock, Counter, FileSystem, Logger, Random } from '@kontiki/std';
 import type { WalOptions } from '@kontiki/wal';
@@ -114,9 +114,7 @@ export interface MemberDependencies extends Omit<MemberPorts, 'nextIteration'> {
 export interface PeerOptions extends PeerEvents {
   readonly memberId: bigint;
   readonly clusterId: bigint;
-  readonly origin?: string | undefined;
-  readonly hasUnknownOrigin?: boolean;
-  cofounders?(): readonly bigint[];
+  readonly admission: PeerAdmission & { readonly identity: string | undefined };
   ownPeerUrls(): readonly string[];
   readonly snapshots: MemberSnapshots;
 }
@@ -139,6 +137,7 @@ export interface PeerClientPort {
     peerUrls: readonly string[],
     timeoutMs: number,
   ): Promise<Pick<MemberStatus, 'trouble' | 'version' | 'candidacy' | 'enforcesQuotas'>>;
+  identity(peerUrls: readonly string[], timeoutMs: number): Promise<IdentityReport>;
   reachesMajority(peerUrls: readonly string[], without: bigint, timeoutMs: number): Promise<boolean>;
   isDowngrading(peerUrls: readonly string[], timeoutMs: number): Promise<boolean>;
   renewLease(peerUrls: readonly string[], id: bigint, timeoutMs: number, signal?: AbortSignal): Promise<number>;

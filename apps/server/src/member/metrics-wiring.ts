@@ -11,6 +11,7 @@ import { type Outcome, operationName } from '../apply/state-machine.js';
 import { stageOf } from '../config/feature-gates.js';
 import type { ServerOptions } from '../config/options.js';
 import { estimatedBytes } from '../memory/states.js';
+import { countKeys } from '../observability/key-count.js';
 import type { ServerMetrics } from '../observability/server-metrics.js';
 import { TROUBLE_KINDS } from '../observability/trouble.js';
 import type { RpcMetrics } from '../rpc/metrics.js';
@@ -110,6 +111,14 @@ export function registerMemberGauges(metrics: ServerMetrics, member: LocalMember
   service.leaderPriority.readFrom(() => member.candidacies.priority);
   service.rebuilds.readFrom(() => member.membership.rebuilds().filter(isRunning).length);
   service.authRevision.readFrom(() => member.auth.revision);
+  metrics.onScrape((family) => {
+    const keys = family('kontiki_server_identity_conflict_keys');
+    keys.clear();
+    for (const conflict of member.peerGuard.conflicts) {
+      keys.value(conflict.peerUrl, 'local').set(countKeys(member.store));
+      keys.value(conflict.peerUrl, 'remote').set(conflict.keys ?? 0);
+    }
+  });
   const watchStatus = (): WatchStatus => member.store.watchStatus;
   watch.watchers.readFrom(() => watchStatus().watchers);
   watch.slowWatchers.readFrom(() => watchStatus().lagging);

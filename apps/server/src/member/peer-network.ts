@@ -34,6 +34,7 @@ export class PeerNetwork {
   #transport: PeerTransport | undefined;
   /** `undefined` until {@link connect}. Responses of other clusters are rejected from then on. */
   #clusterId: bigint | undefined;
+  #admission: PeerOptions['admission'] | undefined;
   /** Each answers a request that waits for raft. */
   readonly #held = new Set<() => void>();
 
@@ -46,6 +47,7 @@ export class PeerNetwork {
       http: new PeerHttpClient({ clock: systemClock, dialer }),
       logger: logger.named('peers/remote'),
       clusterId: () => this.#clusterId,
+      identity: () => this.#admission?.identity,
     });
   }
 
@@ -68,6 +70,7 @@ export class PeerNetwork {
     });
     this.#transport = transport;
     this.#clusterId = options.clusterId;
+    this.#admission = options.admission;
     // The caller starts raft first, synchronously.
     queueMicrotask(() => {
       for (const answer of this.#held) answer();

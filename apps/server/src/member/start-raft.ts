@@ -1,22 +1,23 @@
 import { SimpleTokens } from '@kontiki/auth/node';
-import { CORRUPT, hexId, storageVersionOf } from '@kontiki/cluster';
-import { hasBeenLed, type RecoveredRaftLog, restoredIndexOf } from '@kontiki/datadir';
+import { CORRUPT, storageVersionOf } from '@kontiki/cluster';
+import { type RecoveredRaftLog, restoredIndexOf } from '@kontiki/datadir';
 import { NO_NODE, RaftDriver, RaftError, type RaftStatus } from '@kontiki/raft';
 import type { Timer } from '@kontiki/std';
 import { Quota } from '../apply/quota.js';
 import { type Outcome, ServerStateMachine, type StateMachinePorts } from '../apply/state-machine.js';
 import { ForwardedProposals } from '../consensus/forwarded-proposals.js';
 import { Leadership } from '../consensus/leadership.js';
+import type { PeerGuard } from '../membership/peer-guard.js';
 import { PeerSynchronizer } from '../membership/peer-synchronizer.js';
 import { raftLog } from '../observability/events.js';
 import { countKeys } from '../observability/key-count.js';
 import { corruptionIn } from '../storage/corruption.js';
 import type { MemberSnapshots, SnapshotCheck } from '../storage/snapshots.js';
 import { createCatchUpFiles } from './catch-up-files.js';
+import { createPeerGuard, trackLoneFounder } from './create-peer-guard.js';
 import type { PeerTransportPort } from './dependencies.js';
 import { SnapshotInstaller } from './install-snapshots.js';
 import type { MemberTables } from './load-tables.js';
-import { trackLoneFounder } from './lone-founder.js';
 import { type MemberStorage, NO_MEMBERS } from './open-storage.js';
 import { recordRefusal } from './refusal.js';
 import { inquireAboutRemoval, removalError } from './removal.js';
@@ -46,6 +47,7 @@ export interface StartedRaft {
   readonly driver: RaftDriver<Outcome>;
   readonly transport: PeerTransportPort;
   readonly leadership: Leadership;
+  readonly peerGuard: PeerGuard;
   readonly quota: Quota;
   /** Tokens of logged-in users; removed when a committed entry changes a user. */
   readonly tokens: SimpleTokens;
@@ -88,25 +90,23 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
     const holdings = store.paused ? '' : `. It had reached revision ${store.revision} with ${countKeys(store)} keys`;
     recordRefusal(context, storage, `${finding}${holdings}`).then(fail, fail);
   };
-  const refuseAsFounder = (peer: bigint): void =>
-    refuse(
-      `it has founded a cluster alone, but that cluster already has the member ${hexId(peer)}, so its earlier data is missing. ` +
-        'Any writes that it has acknowledged since then are only in this directory',
-    );
+  const peerGuard = createPeerGuard(context, {
+    ...{ storage, tables, leadership, isLoneFounder, refuse },
+    driver: () => driver,
+    reconnect: ({ id, peerUrls }): void => {
+      transport.removePeer(id);
+      transport.addPeer(id, peerUrls);
+    },
+  });
   // Raft sends through the transport, so the transport comes first. It has no peers, and so nothing to report, until
   // the driver exists.
   const transport = dependencies.connect({
     memberId,
     clusterId,
-    origin: storage.origin,
-    hasUnknownOrigin: storage.origin === undefined && hasBeenLed(log),
-    cofounders: () =>
-      storage.origin !== undefined && driver.applied.value === restoredIndex
-        ? membership.list().map(({ id }) => id)
-        : [],
+    admission: peerGuard,
     ownPeerUrls: () => membership.member(memberId)?.peerUrls ?? options.advertise.peerUrls,
     receive: (message) => {
-      if (isLoneFounder()) return refuseAsFounder(message.from);
+      if (isLoneFounder()) return peerGuard.checkUnexpected(message);
       // Raft sends the entries again.
       if (message.type === 'append' && trouble.any && backend.pending.bytes > MAX_UNWRITTEN_BYTES) return;
       if (message.type === 'propose') forwarded.receive(message);
@@ -114,8 +114,8 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
     },
     reportUnreachable: (id) => driver.reportUnreachable(id),
     reportSnapshot: (id, delivered) => driver.reportSnapshot(id, delivered),
-    // A learner sends no message unasked, and those for a founder that was replaced are addressed to its new id.
-    reportUnexpectedSender: (from) => (isLoneFounder() ? refuseAsFounder(from) : undefined),
+    // Messages for a founder that was replaced are addressed to its new id.
+    reportMisaddressed: (message) => peerGuard.checkUnexpected(message),
     reportProcessExit: (id) => driver.reportProcessExit(id),
     isRemoved: (id) => membership.isRemoved(id),
     onRemoved: removed,
@@ -194,7 +194,7 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
   const forwarded = new ForwardedProposals({ driver, logger: logger('raft'), maxBytes });
   // Raft has a list of its own, from which it releases them.
   (log.entries as unknown[]).length = 0;
-  if (options.member.initialElectionTickAdvance) campaignIfSingleVoter(driver, log);
+  if (options.member.initialElectionTickAdvance) campaignIfAlone(driver, log);
   onStop(() => {
     const stopped = driver.stop();
     // The driver ignores failed writes from here on, and waits for those in progress.
@@ -207,7 +207,7 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
   followOwnMembership(context, parts, removed);
   inquireAboutRemoval(context, storage, membership, removed);
   const checkSnapshot = createSnapshotCheck(context, tables, driver, refuse);
-  return { driver, transport, leadership, quota, tokens, installer, checkSnapshot };
+  return { driver, transport, leadership, peerGuard, quota, tokens, installer, checkSnapshot };
 }
 
 /** Raft has stopped. If this member led, the most complete voter need not wait for an election timeout. */
@@ -268,15 +268,15 @@ function createStateMachine(
 }
 
 /**
- * Starts an election without waiting for the election timeout if this member is the only voter, so no other member can
- * be the leader.
+ * Starts an election without waiting for the election timeout if this is the only member. Beside learners it waits:
+ * if its data is an old copy, they may be voters by now, and have a leader.
  */
-function campaignIfSingleVoter(driver: RaftDriver<Outcome>, log: RecoveredRaftLog): void {
+function campaignIfAlone(driver: RaftDriver<Outcome>, log: RecoveredRaftLog): void {
   // The configuration is known once all committed entries are applied.
   driver.applied.reached(log.hardState?.commit ?? 0).then(
     () => {
-      const { voters } = driver.status().confState;
-      if (voters.length === 1 && voters[0] === log.metadata.nodeId) driver.campaign();
+      const { voters, learners } = driver.status().confState;
+      if (voters.length + learners.length === 1 && voters[0] === log.metadata.nodeId) driver.campaign();
     },
     // The driver has stopped.
     () => {},

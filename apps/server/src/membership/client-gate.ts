@@ -6,6 +6,9 @@ const WAITING_FOR = {
   catching_up: 'it is applying the changes that it missed',
   waiting_for_leader: 'it is waiting for a leader',
   enabling_auth: 'it must enable authentication first (--initial-root-password-file), which needs a quorum',
+  identity_conflict:
+    'its cluster is new and empty, but a listed member has keys of an earlier cluster, so disks may have been lost. ' +
+    'Run "kontikictl doctor" to recover those keys. If you have reset the cluster on purpose, stop that member',
 } as const;
 
 export type GateState = keyof typeof WAITING_FOR | 'serving';
@@ -30,6 +33,10 @@ export interface GateFacts {
   readonly hasStorageTrouble: boolean;
   /** It has an initial root password still to apply, and authentication is disabled in its data. */
   readonly mustEnableAuth: boolean;
+  /** Its cluster has started empty and has no client write yet, so it could be a majority that has lost its disks. */
+  readonly mayBeWiped?: boolean;
+  /** In such a cluster: a listed voter has another cluster identity, and keys. */
+  readonly hasSurvivor?: boolean;
   readonly uptimeMs: number;
   /** How long it has been without a leader; `undefined` while it has one. */
   readonly leaderlessMs: number | undefined;
@@ -40,6 +47,7 @@ export interface GateFacts {
  * operators must be able to inspect it and to save a snapshot, unless it must enable authentication first.
  */
 export function gateStateOf(facts: GateFacts): GateState {
+  if (facts.hasSurvivor) return 'identity_conflict';
   const state = catchUpStateOf(facts);
   return state === 'serving' && facts.mustEnableAuth ? 'enabling_auth' : state;
 }
@@ -54,7 +62,7 @@ function catchUpStateOf(facts: GateFacts): GateState {
 
 /**
  * Keeps clients away from a member that does not know its cluster's keys and users yet. If it has opened without a quorum,
- * it closes again when the member turns out to be far behind.
+ * it closes again when the member turns out to be far behind. That of an empty cluster closes if earlier data appears.
  */
 export class ClientGate {
   readonly #logger: Logger;
@@ -103,15 +111,16 @@ export class ClientGate {
     if (this.#isFinal) return;
     const wasOpen = this.isOpen;
     const state = gateStateOf(facts);
+    const closesAtOnce = facts.mustEnableAuth || facts.hasSurvivor;
     if (state === 'serving') this.#allowedMs = facts.uptimeMs;
-    else if (wasOpen && !facts.mustEnableAuth && facts.uptimeMs - this.#allowedMs < CATCH_UP_GRACE_MS) return;
+    else if (wasOpen && !closesAtOnce && facts.uptimeMs - this.#allowedMs < CATCH_UP_GRACE_MS) return;
     this.#state = state;
     if (wasOpen && state !== 'serving') {
       this.#opened = new Deferred();
       for (const listener of this.#closeListeners) listener();
     }
     if (state === 'serving') {
-      this.#isFinal = facts.hasCaughtUp;
+      this.#isFinal = facts.hasCaughtUp && !facts.mayBeWiped;
       this.#logged = undefined;
       if (!wasOpen && !facts.hasCaughtUp)
         this.#logger.warn('timed out waiting for the cluster to be ready; clients are served anyway');

@@ -131,6 +131,11 @@ export const METRICS: readonly MetricSpec[] = [
     ['kontiki_prefix_quota_limit', 'A limit of a prefix quota, by the name of its flag', ['prefix', 'limit']],
     ['kontiki_prefix_quota_usage', 'Bytes or keys that a prefix with a quota holds', ['prefix', 'limit']],
     ['kontiki_server_flood_paced', '1 while --flood-pause throttles busy clients'],
+    [
+      'kontiki_server_identity_conflict_keys',
+      'While a peer has another cluster identity: the keys on the `local` and the `remote` side',
+      ['peer_url', 'side'],
+    ],
     ['kontiki_server_leader_priority', 'The value of --leader-priority'],
     [
       'kontiki_server_hot_cache_bytes',

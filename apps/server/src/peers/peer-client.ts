@@ -1,9 +1,11 @@
-import { hexId, type Removal } from '@kontiki/cluster';
+import { hexId, type IdentityReport, type Removal } from '@kontiki/cluster';
 import { lease, rpc } from '@kontiki/proto';
+import { IDENTITY_HEADER } from '@kontiki/rafthttp';
 import type { Logger } from '@kontiki/std';
 import { type Condition, ServerError } from '../errors.js';
 import type { RejoinReadiness } from '../membership/rebuilds.js';
 import { CORRUPT_PATH } from './corruption-report.js';
+import { IDENTITY_PATH, parseIdentityReport } from './identity.js';
 import { decodeTtls, encodeIds, LEASE_BATCH_PATH, STALE_AUTH_STATUS } from './lease-batch.js';
 import { MAJORITY_PATH } from './majority.js';
 import type { PeerHttpPort, PeerHttpRequest, PeerHttpResponse } from './peer-http-client.js';
@@ -61,6 +63,8 @@ export interface PeerClientOptions {
    * other clusters are not detected.
    */
   readonly clusterId?: () => bigint | undefined;
+  /** Members with another cluster identity reject the requests. */
+  readonly identity?: () => string | undefined;
 }
 
 const MAX_BYTES = 2 ** 20;
@@ -75,11 +79,13 @@ export class PeerClient {
   readonly #http: PeerHttpPort;
   readonly #logger: Logger;
   readonly #clusterId: () => bigint | undefined;
+  readonly #identity: PeerClientOptions['identity'];
 
   constructor(options: PeerClientOptions) {
     this.#http = options.http;
     this.#logger = options.logger;
     this.#clusterId = options.clusterId ?? (() => undefined);
+    this.#identity = options.identity;
   }
 
   /** Requests the member list. This is possible before this member knows the id of the cluster. */
@@ -111,6 +117,13 @@ export class PeerClient {
     const status = parseStatus(objectIn(response));
     if (status === undefined) throw malformed(response, 'no status');
     return status;
+  }
+
+  async identity(peerUrls: readonly string[], timeoutMs: number): Promise<IdentityReport> {
+    const response = await this.#get(peerUrls, IDENTITY_PATH, timeoutMs, MAX_BYTES);
+    const report = parseIdentityReport(objectIn(response));
+    if (report === undefined) throw malformed(response, 'no report of an identity');
+    return report;
   }
 
   /** Asks whether a member quickly reaches a healthy majority of the voters, not counting `without`. */
@@ -311,7 +324,9 @@ export class PeerClient {
 
   #headers(): Readonly<Record<string, string>> {
     const id = this.#clusterId();
-    return id === undefined ? {} : { 'X-Etcd-Cluster-ID': hexId(id) };
+    if (id === undefined) return {};
+    const identity = this.#identity?.();
+    return { 'X-Etcd-Cluster-ID': hexId(id), ...(identity && { [IDENTITY_HEADER]: identity }) };
   }
 
   /**

@@ -5,6 +5,7 @@ import { downgradeHandler } from '../http/version.js';
 import type { Parts } from '../member-parts.js';
 import { CORRUPT_PATH, corruptionReportHandler } from './corruption-report.js';
 import { hashKvHandler } from './hashkv.js';
+import { IDENTITY_PATH, identityHandler } from './identity.js';
 import { LEASE_BATCH_PATH, leaseBatchHandler } from './lease-batch.js';
 import { leaseHandlers } from './lease-requests.js';
 import { MAJORITY_PATH, majorityHandler } from './majority.js';
@@ -48,6 +49,7 @@ export function peerApiRoutes(
   return new Map<string, HttpHandler>([
     ['/members', (request) => (isJoining() ? textResponse(503, 'this member is still joining') : members(request))],
     [STATUS_PATH, statusHandler(clusterId, () => memberStatusOf(member, lifetimes?.()))],
+    [IDENTITY_PATH, identityHandler(member)],
     [MAJORITY_PATH, majorityHandler(clusterId, (id) => member.clusterTrouble.reachesMajorityWithout(id))],
     ['/downgrade/enabled', downgradeHandler({ clusterId, membership, readBarrier: () => consensus.readBarrier() })],
     [PROMOTE_PATH, promoteHandler({ clusterId, authorize, promote: (id) => member.members.promoteAsLeader(id) })],

@@ -13,7 +13,7 @@ const UPDATE_INTERVAL_MS = 250;
 export function openGateWhenReady(
   { onStop }: StartContext,
   clock: Clock,
-  { auth, consensus, membership, driver, trouble, recoveredCommit }: LocalMember,
+  { auth, consensus, membership, driver, trouble, peerGuard, recoveredCommit }: LocalMember,
   gate: ClientGate,
   published: Promise<void>,
   authEnabled: Promise<void> | undefined,
@@ -34,6 +34,8 @@ export function openGateWhenReady(
       ...Object.assign(progress, change),
       hasStorageTrouble: trouble.kinds.some((kind) => kind !== 'low_memory'),
       mustEnableAuth: awaitsAuth && !auth.enabled,
+      mayBeWiped: peerGuard.mayBeWiped,
+      hasSurvivor: peerGuard.survivor !== undefined,
       uptimeMs: nowMs - startedMs,
       leaderlessMs: leaderLostMs === undefined ? undefined : nowMs - leaderLostMs,
     });
@@ -43,6 +45,7 @@ export function openGateWhenReady(
   consensus.onLeader((hasLeader) => {
     leaderLostMs = hasLeader ? undefined : (leaderLostMs ?? clock.monotonic());
   });
+  peerGuard.onConflict(() => update());
   driver.applied.reached(recoveredCommit).then(
     () => update({ hasReplayed: true, hasJoinedBefore: isPublished() }),
     // Raft has stopped, which the member reports itself.

@@ -17,6 +17,7 @@ import { sharesOf } from '../memory/shares.js';
 import { logServing } from '../observability/events.js';
 import { kontikictlCommand } from '../observability/kontikictl-command.js';
 import { AuditRequests } from '../peers/audit-requests.js';
+import { routesForOwnCluster } from '../peers/identity.js';
 import { memberStatusOf } from '../peers/status.js';
 import { receiveLimitsOf } from '../rpc/server.js';
 import { connectionsBehindGate } from './behind-gate.js';
@@ -148,7 +149,7 @@ export async function openConsole(
     members: () => member.membership.list(),
     createTicket: () => randomUUID(),
   });
-  for (const [path, handler] of audit.routes) peerRoutes.set(path, handler);
+  for (const [path, handler] of routesForOwnCluster(member, audit.routes)) peerRoutes.set(path, handler);
   if (options.listening.console === 'off') return new Map([['/console/', () => textResponse(404, CONSOLE_OFF)]]);
   if (!hasConsole) return new Map();
   const activity = new ActivityRecorder(metrics, systemClock, revisions!.times);

@@ -16,6 +16,7 @@ import { warnOfContradictions } from '../membership/check-settings.js';
 import { CLUSTER_WAIT_MS, ClientGate, GATE_STATES } from '../membership/client-gate.js';
 import { publishMember, republishLostAttributes } from '../membership/publish-member.js';
 import { logAuthentication, logMembers } from '../observability/events.js';
+import { routesForOwnCluster } from '../peers/identity.js';
 import { peerApiRoutes } from '../peers/routes.js';
 import { openGateWhenReady } from './open-gate.js';
 import { openRpc, type Rpc } from './open-rpc.js';
@@ -81,7 +82,7 @@ export async function startServingMember(
   const endpoints = createEndpointDependencies(member, gate, metrics, logger.named('http'));
   // Before everything that waits for the cluster: that may be waiting for this member, and monitoring has to see it.
   const peers = new Map([...peerApiRoutes(member, options.tuning, context.lifetimes), ...peerRoutes(endpoints)]);
-  listeners.serve({ peers, metrics: metricsRoutes(endpoints) }, member);
+  listeners.serve({ peers: routesForOwnCluster(member, peers), metrics: metricsRoutes(endpoints) }, member);
   // Before clients can read corrupt data.
   if (options.tuning.initialCorruptCheck && !member.trouble.has('corruption')) await member.checkBeforeServing();
   // Before clients are served, so that the cluster can tell them the addresses of this member.

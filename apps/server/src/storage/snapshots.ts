@@ -199,7 +199,7 @@ export class MemberSnapshots implements SnapshotStore {
         await fill?.(backend);
         // The table of a leader of etcd 3.5 may be outdated.
         const members = await readMembers(backend, { confState: meta.confState, v2Store: data, entries: [] });
-        await correctMembers(backend, members);
+        await correctMembers(backend, members, { keepsIdentity: true });
         const table = new MetaTable(backend);
         const { index } = table.applied();
         if (index > meta.index) {

@@ -1,10 +1,8 @@
 /** Founders have the same ids and logs whatever they were restored from. Those with different data must not form a cluster. */
 import { mkdirSync, readdirSync, rmSync } from 'node:fs';
-import { setTimeout } from 'node:timers/promises';
-import { restoreSnapshot } from '@kontiki/datadir/offline';
 import { freePorts, poll, ServerProcess } from '@kontiki-tools/harness';
 import { afterAll, expect, it } from 'vitest';
-import { runKontikictl } from '../compat/etcdctl.js';
+import { missingUtl, runEtcdutl, runKontikictl } from '../compat/etcdctl.js';
 
 const servers: ServerProcess[] = [];
 afterAll(() => Promise.all(servers.map((server) => server.dispose())));
@@ -25,10 +23,17 @@ async function createMembers(parent: string, count: number) {
     return ServerProcess.ofMember({ kind: 'kontiki', member: { name, directory, ...addresses, ...cluster } });
   });
   servers.unshift(...members);
-  const restore = async (i: number, file: string): Promise<void> => {
+  const restore = async (i: number, file: string, run: typeof runEtcdutl = runKontikictl): Promise<void> => {
     const { dataDirectory } = members[i]!;
     rmSync(dataDirectory, { recursive: true, force: true });
-    await restoreSnapshot({ file, name: `m${i}`, dataDirectory, initialCluster, initialAdvertisePeerUrls: urlOf(i) });
+    const cluster = [
+      `--name=m${i}`,
+      `--initial-cluster=${initialCluster}`,
+      `--initial-advertise-peer-urls=${urlOf(i)}`,
+    ];
+    expect(await run(['snapshot', 'restore', file, `--data-dir=${dataDirectory}`, ...cluster])).toMatchObject({
+      code: 0,
+    });
   };
   return { members, restore };
 }
@@ -65,37 +70,43 @@ it('a member that was restored from another snapshot, or not at all, is refused 
   }
 });
 
-it.each(['of unknown origin', 'of an earlier restore'])('a member with old data %s stops', async (kind) => {
-  const source = await ServerProcess.start({ kind: 'kontiki' });
-  servers.push(source);
-  const file = `${source.directory}/point.db`;
-  await ctl(source, 'put', 'key', 'restored');
-  await ctl(source, 'snapshot', 'save', file);
-  await source.stop();
-  const { members, restore } = await createMembers(source.directory, 3);
-  const [restored, old] = [members.slice(0, 2), members[2]!];
-  const isUnknown = kind === 'of unknown origin';
-  if (!isUnknown) for (const i of [0, 1, 2]) await restore(i, file);
-  await startAll(members);
-  expect(await ctl(old, 'put', 'key', 'mistake')).toBe('OK\n');
-  for (const server of members.toReversed()) await server.stop();
-  for (const i of [0, 1]) await restore(i, file);
-  if (isUnknown) {
-    // As etcd and earlier releases have left it. With its longer log, it would win the first election.
-    const snap = `${old.dataDirectory}/member/snap`;
-    for (const name of readdirSync(snap)) if (name.startsWith('kontiki-origin-')) rmSync(`${snap}/${name}`);
-    for (const server of [old, restored[0]!]) server.launch();
-    for (const server of [old, restored[0]!]) expect(await logs(server, /or one was not restored/)).toBe(true);
-    restored[1]!.launch();
-    for (const server of restored) await server.ready();
-  } else {
-    // The first term after a restore is the second of the start.
-    await setTimeout(1000);
-    await startAll(restored);
-    for (let i = 0; i < 5; i++) await ctl(restored[0]!, 'put', 'other', 'new');
-    old.launch();
-  }
+it.for(['of unknown origin', 'of an earlier restore'])(
+  'a member with old data %s is rejected',
+  async (kind, { skip }) => {
+    const isUnknown = kind === 'of unknown origin';
+    skip(!isUnknown && missingUtl);
+    const source = await ServerProcess.start({ kind: 'kontiki' });
+    servers.push(source);
+    const file = `${source.directory}/point.db`;
+    await ctl(source, 'put', 'key', 'restored');
+    await ctl(source, 'snapshot', 'save', file);
+    await source.stop();
+    const { members, restore } = await createMembers(source.directory, 3);
+    const [restored, old] = [members.slice(0, 2), members[2]!];
+    if (!isUnknown) for (const i of [0, 1, 2]) await restore(i, file);
+    await startAll(members);
+    // This snapshot has the identity of the old cluster, and the data of its origin.
+    if (!isUnknown) await ctl(old, 'snapshot', 'save', file);
+    expect(await ctl(old, 'put', 'key', 'mistake')).toBe('OK\n');
+    for (const server of members.toReversed()) await server.stop();
+    await restore(0, file);
+    await restore(1, file, isUnknown ? runKontikictl : runEtcdutl);
+    if (isUnknown) {
+      // Like a member that has joined later. With its longer log, it would win the first election.
+      const snap = `${old.dataDirectory}/member/snap`;
+      for (const name of readdirSync(snap)) if (name.startsWith('kontiki-origin-')) rmSync(`${snap}/${name}`);
+      for (const server of [old, restored[0]!]) server.launch();
+      for (const server of [old, restored[0]!]) expect(await logs(server, /or one was not restored/)).toBe(true);
+      restored[1]!.launch();
+      for (const server of restored) await server.ready();
+    } else {
+      await startAll(restored);
+      for (let i = 0; i < 5; i++) await ctl(restored[0]!, 'put', 'other', 'new');
+      old.launch();
+    }
 
-  expect(await logs(old, /was restored without this member/)).toBe(true);
-  for (const server of restored) expect(await ctl(server, 'get', 'key', '--print-value-only')).toBe('restored\n');
-});
+    for (const server of members) expect(await logs(server, /another cluster identity.*"remote-keys":\d/)).toBe(true);
+    await expect.poll(() => ctl(old, 'get', 'key', '--consistency=s', '--print-value-only')).toBe('mistake\n');
+    for (const server of restored) expect(await ctl(server, 'get', 'key', '--print-value-only')).toBe('restored\n');
+  },
+);

@@ -84,13 +84,20 @@ export async function readMembers(tables: Tables, history: MembersHistory): Prom
   };
 }
 
-/** Makes the tables of members and of removed members say what {@link readMembers} has found. */
-export async function correctMembers(tables: Tables, { members, removed }: EtcdMembers): Promise<void> {
+/**
+ * Makes the tables of members and of removed members say what {@link readMembers} has found.
+ * @param options.keepsIdentity  only for tables that are known to be of this member's cluster
+ */
+export async function correctMembers(
+  tables: Tables,
+  { members, removed }: EtcdMembers,
+  { keepsIdentity = false }: { readonly keepsIdentity?: boolean } = {},
+): Promise<void> {
   const table = new MembersTable(tables);
   const before = await table.load();
   const rewritten = new Set([...before.members, ...members].map(({ id }) => id));
   for (const id of rewritten) table.forget(id);
-  for (const member of members) table.saveMember(member);
+  for (const member of members) table.saveMember(member, keepsIdentity ? before.identity : undefined);
   // The other rows of removed members stay, because they may hold a rebuild.
   for (const id of removed) if (rewritten.has(id) || !before.removed.includes(id)) table.removeMember(id);
 }

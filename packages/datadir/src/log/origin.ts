@@ -3,6 +3,7 @@
  * they were restored from, so raft cannot tell that their data differs: they compare their origins. It is the name of an empty file in
  * `member/snap`. A member that has joined later has none.
  */
+import { EMPTY_ORIGIN } from '@kontiki/cluster';
 import type { Records } from '@kontiki/mvcc';
 import type { FileSystem } from '@kontiki/std';
 import { checksumRecords } from '../records-checksum.js';
@@ -10,7 +11,6 @@ import { BOOTSTRAP_TERM } from './open-log.js';
 import type { RecoveredRaftLog } from './raft-log.js';
 
 const PREFIX = 'kontiki-origin-';
-const NO_DATA = 'empty';
 /** The others depend on the member, or on the program that has restored it. */
 const DATA_TABLES: readonly string[] = ['auth', 'authRoles', 'authUsers', 'key', 'lease'];
 
@@ -65,7 +65,7 @@ export async function openOrigin(
   const names = (await fileSystem.list(snap)).filter((name) => name.startsWith(PREFIX));
   const found = names.map((name) => name.slice(PREFIX.length));
   if (!isUnused(log) || isRestored(log)) return found.length === 1 ? found[0] : undefined;
-  const origin = log.entries.length > 0 ? NO_DATA : undefined;
+  const origin = log.entries.length > 0 ? EMPTY_ORIGIN : undefined;
   for (const other of found) if (other !== origin) await fileSystem.remove(`${snap}/${PREFIX}${other}`);
   if (origin !== undefined && !found.includes(origin)) await writeOrigin(fileSystem, snap, origin);
   await fileSystem.syncDirectory(snap);

@@ -45,8 +45,14 @@ export class MembersTable implements MemberStore {
     const present = this.#backend.scan(MEMBERS);
     const gone = this.#backend.scan(REMOVED);
     const members: Member[] = [];
+    let identity: string | undefined;
     for await (const chunk of present) {
-      for (const [key, value] of chunk) members.push(parseMember(decodeId(key), new TextDecoder().decode(value)));
+      for (const [key, value] of chunk) {
+        const text = new TextDecoder().decode(value);
+        members.push(parseMember(decodeId(key), text));
+        // etcd and earlier releases drop it from each row that they write.
+        identity ??= (JSON.parse(text) as { readonly clusterIdentity?: string }).clusterIdentity;
+      }
     }
     const removed: bigint[] = [];
     const rebuilds: Rebuild[] = [];
@@ -62,13 +68,18 @@ export class MembersTable implements MemberStore {
       members,
       removed,
       ...(rebuilds.length > 0 && { rebuilds }),
+      ...(identity !== undefined && { identity }),
       clusterVersion,
       downgrade: downgrade === undefined ? undefined : decodeDowngrade(downgrade),
     };
   }
 
-  saveMember(member: Member): void {
-    this.#backend.put(MEMBERS, encodeId(member.id), new TextEncoder().encode(describeMember(member)));
+  saveMember(member: Member, clusterIdentity?: string): void {
+    this.#backend.put(
+      MEMBERS,
+      encodeId(member.id),
+      new TextEncoder().encode(describeMember(member, { clusterIdentity })),
+    );
   }
 
   removeMember(id: bigint, rebuild?: Rebuild): void {

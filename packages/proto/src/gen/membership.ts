@@ -34,7 +34,15 @@ export interface ClusterVersionSetRequest {
 
 export interface ClusterMemberAttrSetRequest {
   memberID: bigint;
-  memberAttributes: Attributes | undefined;
+  memberAttributes:
+    | Attributes
+    | undefined;
+  /** Only Kontiki: becomes the identity of the cluster if no member has published its client URLs before. */
+  candidateIdentity?:
+    | string
+    | undefined;
+  /** Only Kontiki: becomes the identity of the cluster. */
+  clusterIdentity?: string | undefined;
 }
 
 export interface DowngradeInfoSetRequest {
@@ -272,7 +280,7 @@ export const ClusterVersionSetRequest: MessageFns<ClusterVersionSetRequest> = {
 };
 
 function createBaseClusterMemberAttrSetRequest(): ClusterMemberAttrSetRequest {
-  return { memberID: 0n, memberAttributes: undefined };
+  return { memberID: 0n, memberAttributes: undefined, candidateIdentity: undefined, clusterIdentity: undefined };
 }
 
 export const ClusterMemberAttrSetRequest: MessageFns<ClusterMemberAttrSetRequest> = {
@@ -282,6 +290,12 @@ export const ClusterMemberAttrSetRequest: MessageFns<ClusterMemberAttrSetRequest
     }
     if (message.memberAttributes !== undefined) {
       Attributes.encode(message.memberAttributes, writer.uint32(18).fork()).join();
+    }
+    if (message.candidateIdentity !== undefined) {
+      writer.uint32(8002).string(message.candidateIdentity);
+    }
+    if (message.clusterIdentity !== undefined) {
+      writer.uint32(8010).string(message.clusterIdentity);
     }
     return writer;
   },
@@ -309,6 +323,22 @@ export const ClusterMemberAttrSetRequest: MessageFns<ClusterMemberAttrSetRequest
           message.memberAttributes = Attributes.decode(reader, reader.length());
           continue;
         }
+        case 1000: {
+          if (tag !== 8002) {
+            break;
+          }
+
+          message.candidateIdentity = reader.string();
+          continue;
+        }
+        case 1001: {
+          if (tag !== 8010) {
+            break;
+          }
+
+          message.clusterIdentity = reader.string();
+          continue;
+        }
       }
       reader.skip(tag);
     }
@@ -325,6 +355,8 @@ export const ClusterMemberAttrSetRequest: MessageFns<ClusterMemberAttrSetRequest
     message.memberAttributes = (object.memberAttributes !== undefined && object.memberAttributes !== null)
       ? Attributes.fromPartial(object.memberAttributes)
       : undefined;
+    message.candidateIdentity = object.candidateIdentity ?? undefined;
+    message.clusterIdentity = object.clusterIdentity ?? undefined;
     return message;
   },
 };

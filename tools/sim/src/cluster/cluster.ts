@@ -44,6 +44,11 @@ export class Cluster {
       const blamed = this.hosts.find((each) => each.damagedId === undefined && each.member?.trouble.has('corruption'));
       if (blamed !== undefined) world.fail('equal members', `${blamed.name} has sound data, and counts as corrupt`);
     });
+    world.onBranch(() => {
+      const ours = this.hosts.filter(({ ownChecks }) => ownChecks === undefined);
+      const identities = new Set(ours.flatMap(({ member }) => member?.peerGuard.identity ?? []));
+      if (identities.size > 1) world.fail('one cluster', `the members have the identities ${[...identities]}`);
+    });
     world.onBranch((_, branch) => {
       const standby = this.members.find((member) => this.hostOf(member)?.isStandby);
       if (branch !== 'members changed' || standby === undefined) return;

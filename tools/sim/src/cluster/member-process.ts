@@ -4,6 +4,7 @@ import {
   type LocalMember,
   type MemberPorts,
   PeerClient,
+  type PeerOptions,
   type ServerOptions,
   startServingMember,
 } from 'kontiki/internal';
@@ -55,13 +56,18 @@ export class MemberProcess {
     const { process } = this;
     const { limits } = settings;
     const logger = loggerOf(process, BRANCHES);
-    let clusterId: bigint | undefined;
+    let connected: PeerOptions | undefined;
     const ports: MemberPorts = {
       ...localPortsOf(process),
       limits,
-      remote: new PeerClient({ http: peerHttpOf(process), logger, clusterId: () => clusterId }),
+      remote: new PeerClient({
+        http: peerHttpOf(process),
+        logger,
+        clusterId: () => connected?.clusterId,
+        identity: () => connected?.admission.identity,
+      }),
       connect: (peers) => {
-        ({ clusterId } = peers);
+        connected = peers;
         checks.connected(peers.memberId, peers.clusterId);
         this.#transport = new PeerTransport(process, peers, settings, (message) => checks.sent(message));
         return this.#transport;

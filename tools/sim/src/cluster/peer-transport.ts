@@ -1,3 +1,4 @@
+import type { PeerProfile } from '@kontiki/cluster';
 import type { Message, SnapshotMessage } from '@kontiki/raft';
 import { chance } from '@kontiki/sim';
 import { backoffMs, pause, type Timer } from '@kontiki/std';
@@ -15,6 +16,8 @@ export interface RaftHello {
   readonly clusterId: bigint;
   readonly from: bigint;
   readonly to: bigint;
+  readonly profile: PeerProfile;
+  readonly urls: readonly string[];
   readonly keepsProposalTerm?: boolean;
   readonly offer?: Parameters<Files['accept']>[0];
   readonly snapshot?: SnapshotMessage;
@@ -22,8 +25,13 @@ export interface RaftHello {
   readonly isFiles?: boolean;
 }
 
+interface Answer {
+  readonly kind: 'accepted' | 'accepted without terms' | 'removed' | 'rejected';
+  readonly profile: PeerProfile;
+}
+
 /** After the answer to a hello, messages. */
-type Link = Socket<Message | 'accepted' | 'accepted without terms' | 'removed'>;
+type Link = Socket<Message | Answer>;
 
 interface Peer {
   url: string;
@@ -118,6 +126,8 @@ export class PeerTransport implements PeerTransportPort {
       clusterId,
       from,
       to,
+      profile,
+      urls,
       offer,
       snapshot,
       isFiles = false,
@@ -126,15 +136,18 @@ export class PeerTransport implements PeerTransportPort {
     const options = this.#options;
     const link = socket as Link;
     const isOurs = clusterId === options.clusterId && !this.#stopping.signal.aborted;
-    if (isOurs && purpose === 'messages' && options.isRemoved(from)) link.send('removed');
-    if (!isOurs || options.isRemoved(from) || to !== options.memberId) return link.close();
+    if (!isOurs) return link.close();
+    const answer = (kind: Answer['kind']): void => link.send({ kind, profile: options.admission.profile() });
+    const refusal = options.admission.check(profile, urls) ? 'rejected' : options.isRemoved(from) && 'removed';
+    if (refusal && purpose === 'messages') answer(refusal);
+    if (refusal || to !== options.memberId) return link.close();
     if (offer !== undefined) return this.#track(receiveTransfer(socket, async () => this.#files?.accept(offer)));
     if (isFiles && this.#files === undefined) return link.close();
     if (snapshot !== undefined) return this.#track(this.#receiveSnapshot(socket, snapshot, isFiles));
     this.#accepted.get(from)?.close();
     this.#accepted.set(from, link);
     this.#keepsTerm.set(from, keepsProposalTerm);
-    link.send(this.#files === undefined ? 'accepted without terms' : 'accepted');
+    answer(this.#files === undefined ? 'accepted without terms' : 'accepted');
     link.onMessage = (message) => this.#receive(message as Message);
     link.onClose = () => {
       this.#accepted.delete(from);
@@ -148,16 +161,19 @@ export class PeerTransport implements PeerTransportPort {
   /** @param wasUp  a refusal then shows that the peer's process has ended */
   #dial(id: bigint, peer: Peer, wasUp: boolean): void {
     if (peer.dialled !== undefined || this.#stopping.signal.aborted) return;
-    const { memberId, clusterId } = this.#options;
     const keepsProposalTerm = this.#files !== undefined;
-    const hello: RaftHello = { purpose: 'messages', clusterId, from: memberId, to: id, keepsProposalTerm };
+    const hello: RaftHello = { purpose: 'messages', ...this.#helloTo(id), keepsProposalTerm };
     const link: Link = Socket.connect(this.#process, peer.url, { ...LIMITS, hello });
     peer.retry?.cancel();
     peer.dialled = link;
     link.onMessage = (answer) => {
-      if (answer === 'removed') return this.#options.onRemoved();
+      const { kind, profile } = answer as Answer;
+      if (kind === 'removed') return this.#options.onRemoved();
+      const mismatch = this.#options.admission.check({ ...profile, id });
+      if (kind === 'rejected') return;
+      if (mismatch !== undefined) return link.reset();
       link.onMessage = (message) => this.#receive(message as Message);
-      this.#keepsTerm.set(id, answer === 'accepted');
+      this.#keepsTerm.set(id, kind === 'accepted');
       peer.isAccepted = true;
       peer.failures = 0;
       this.#update(id);
@@ -170,6 +186,11 @@ export class PeerTransport implements PeerTransportPort {
       const delayMs = backoffMs(BACKOFF, ++peer.failures, this.#process.random);
       peer.retry = this.#process.clock.after(delayMs, () => this.#dial(id, peer, isAccepted));
     };
+  }
+
+  #helloTo(to: bigint): Omit<RaftHello, 'purpose'> {
+    const { memberId, clusterId, admission } = this.#options;
+    return { clusterId, from: memberId, to, profile: admission.profile(), urls: this.#options.ownPeerUrls() };
   }
 
   #receive(message: Message): void {
@@ -200,11 +221,11 @@ export class PeerTransport implements PeerTransportPort {
   }
 
   async #transfer(message: SnapshotMessage, url: string): Promise<void> {
-    const { memberId, clusterId, snapshots } = this.#options;
+    const { snapshots } = this.#options;
     const { meta, data } = message.snapshot;
     const send = (hello: Partial<RaftHello>, chunks?: AsyncIterable<Uint8Array>, hash?: () => Uint8Array) => {
       this.#stopping.signal.throwIfAborted();
-      const whole: RaftHello = { purpose: 'snapshot', clusterId, from: memberId, to: message.to, ...hello };
+      const whole: RaftHello = { purpose: 'snapshot', ...this.#helloTo(message.to), ...hello };
       const sent = chunks && this.#settings.hasTransportFaults ? withTransferFaults(this.#process, chunks) : chunks;
       return sendTransfer(this.#process, url, whole, sent ?? [], hash);
     };

@@ -157,6 +157,13 @@ export class Machine {
   #withLinkFaults(ports: MemberPorts): MemberPorts {
     const disturbed = (peers: PeerOptions): PeerOptions => ({
       ...peers,
+      admission: {
+        get identity() {
+          return peers.admission.identity;
+        },
+        profile: () => peers.admission.profile(),
+        check: (...contact) => (this.isCutOff ? undefined : peers.admission.check(...contact)),
+      },
       receive: (message) => {
         if (this.isCutOff || this.lostTypes.includes(message.type)) return;
         if (this.delayMs <= LINK_MS) peers.receive(message);
