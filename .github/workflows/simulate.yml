@@ -15,6 +15,7 @@ jobs:
           - --seeds 50000
           - --seeds 50000 --world raft-node
           - --seeds 2000 --world lost-history
+          - --seeds 2000 --world old-machines
           - --seeds 1000 --twice
           - --mutants
     runs-on: ubuntu-24.04

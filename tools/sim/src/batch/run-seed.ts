@@ -1,5 +1,6 @@
 import { CLUSTER } from '../scenarios/cluster.js';
 import { LOST_HISTORY } from '../scenarios/lost-history.js';
+import { OLD_MACHINES } from '../scenarios/old-machines.js';
 import { RAFT_NODE } from '../scenarios/raft-node.js';
 import type { Scenario } from '../world/scenario.js';
 import { World } from '../world/world.js';
@@ -9,6 +10,7 @@ export const SCENARIOS: Readonly<Record<WorldName, Scenario>> = {
   cluster: CLUSTER,
   'raft-node': RAFT_NODE,
   'lost-history': LOST_HISTORY,
+  'old-machines': OLD_MACHINES,
 };
 
 /** Runs one history. Only one may run in a process at a time: a rejection that nobody handles is laid to it. */

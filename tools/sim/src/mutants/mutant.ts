@@ -5,6 +5,11 @@ import { ROOT } from '../batch/bundle.js';
 import type { WorldName } from '../batch/job.js';
 
 const DIRECTORY = join(ROOT, 'tools/sim/mutants');
+const WORLD_OF_PREFIX: Readonly<Record<string, WorldName>> = {
+  node: 'raft-node',
+  history: 'lost-history',
+  identity: 'old-machines',
+};
 
 /** A fault, as a patch of the product that is applied in memory only. */
 export interface Mutant {
@@ -32,6 +37,6 @@ export function readMutant(name: string): Mutant {
     if (patched === false) throw new Error(`${name}.patch does not apply to ${path} any more: make it again`);
     return [path, patched] as const;
   });
-  const world = name.startsWith('node-') ? 'raft-node' : name.startsWith('history-') ? 'lost-history' : 'cluster';
+  const world = WORLD_OF_PREFIX[name.split('-')[0]!] ?? 'cluster';
   return { name, fault: text.slice(0, text.indexOf('\n')), world, files: new Map(files) };
 }

@@ -32,6 +32,8 @@ it('raft nodes break no rule', () => expectClean('--world raft-node --seed 1 --s
 
 it('a client notices a lost history', () => expectClean('--world lost-history --seed 1 --seeds 10'));
 
+it('old machines harm no re-created cluster', () => expectClean('--world old-machines --seed 1 --seeds 5'));
+
 it('a seed has one trace, whatever ran before it', () => expectClean('--seed 81 --seeds 2 --twice'));
 
 it('a failure is shrunk, shown, and repeated by the line that it prints', async () => {
