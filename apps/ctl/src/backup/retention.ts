@@ -23,6 +23,8 @@ export interface Keep {
   readonly hours?: number | undefined;
   readonly days?: number | undefined;
   readonly weeks?: number | undefined;
+  /** The last point of each earlier history, however old it is. */
+  readonly earlierHistories?: boolean | undefined;
 }
 
 export interface Retained {
@@ -49,7 +51,7 @@ export function findRetained(catalog: Catalog, keep: Keep, nowMs: number): Retai
   );
   // A count says nothing about time: snapshots of an empty cluster would soon displace all real data.
   const isOutdated = (record: IndexRecord): boolean =>
-    keep.ageMs !== undefined && periodic.every((full) => isBefore(record, full));
+    keep.ageMs !== undefined && !keep.earlierHistories && periodic.every((full) => isBefore(record, full));
   const ends = lastOfHistories(catalog, windows).flatMap((path) => (isOutdated(path.at(-1)!) ? [] : path));
   const singles = [...new Set([...periodic, ...ends])].filter((record) => isBefore(record, oldest));
   const keptChains = [...new Set(ends.filter((record) => singles.includes(record)).map(({ chain }) => chain))];

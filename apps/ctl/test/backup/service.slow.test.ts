@@ -196,6 +196,17 @@ describe('retention', () => {
     await world.prune({ ageMs: DAY_MS });
     expect(await fullRevisions(world)).toEqual([1]);
   });
+
+  it('keeps the last point of a history beyond its age while members have different identities', async () => {
+    const world = await backedUp(2);
+    world.cluster.replace(emptyState(world.cluster.state.clusterId));
+    for (const hasConflict of [true, true, true, false]) {
+      Object.assign(world.cluster, { hasIdentityConflict: async () => hasConflict });
+      await world.clock.advance(2 * DAY_MS);
+      await world.once({ fullEveryMs: 1, keep: { ageMs: DAY_MS } });
+      expect((await fullRevisions(world)).includes(2)).toBe(hasConflict);
+    }
+  });
 });
 
 describe('a compressed snapshot', () => {

@@ -5,11 +5,13 @@ import { pruneBackup } from '../prune.js';
 import { BackupReader, type ReaderOptions } from '../read/backup-reader.js';
 import type { Keep } from '../retention.js';
 import { type ReadResults, readUnread } from '../verify.js';
+import type { BackupSource } from './source.js';
 
 const AUDIT_MS = 60_000;
 const PRUNE_MS = 60 * 60_000;
 
 export interface AuditorOptions extends CatalogOptions {
+  readonly source: BackupSource;
   readonly clock: Clock;
   readonly logger: Logger;
   readonly signal: AbortSignal;
@@ -75,19 +77,23 @@ export async function pruneAndLog(
   {
     storage,
     scratch,
+    source,
     clock,
     logger,
     signal,
     keep,
-  }: Pick<AuditorOptions, keyof CatalogOptions | 'clock' | 'logger' | 'signal'> & { readonly keep: Keep },
+  }: Pick<AuditorOptions, keyof CatalogOptions | 'source' | 'clock' | 'logger' | 'signal'> & { readonly keep: Keep },
   isSound: (name: string) => boolean = () => false,
 ): Promise<readonly string[]> {
   const endIfAborted = (): void => signal.throwIfAborted();
   const events = { onRead: endIfAborted, onRemoved: endIfAborted };
+  const earlierHistories = await source.hasIdentityConflict?.();
+  if (earlierHistories)
+    logger.warn('members have different cluster identities, so earlier histories are kept: run "kontikictl doctor"');
   const { files, damage } = await pruneBackup({
     storage,
     scratch,
-    keep,
+    keep: { ...keep, earlierHistories },
     nowMs: clock.now(),
     isDryRun: false,
     isSound,

@@ -30,6 +30,7 @@ export interface SourceSession extends Pick<Session, 'client' | 'call'> {
 export class ClusterSource implements BackupSource {
   readonly #session: SourceSession;
   #next = 0;
+  #hasIdentityConflict = false;
 
   constructor(session: SourceSession) {
     this.#session = session;
@@ -46,6 +47,17 @@ export class ClusterSource implements BackupSource {
       }
     }
     return this.#connectNext(signal, TIMEOUT_MS);
+  }
+
+  async hasIdentityConflict(): Promise<boolean> {
+    const asked = this.#session.client.endpoints.map((endpoint) => this.#session.metrics(endpoint, PROCESS_TIMEOUT_MS));
+    const metrics = (await Promise.allSettled(asked)).flatMap((each) =>
+      each.status === 'fulfilled' ? [each.value] : [],
+    );
+    // While no member responds, the last result holds.
+    if (metrics.length > 0)
+      this.#hasIdentityConflict = metrics.some((each) => each.has('kontiki_server_identity_conflict_keys'));
+    return this.#hasIdentityConflict;
   }
 
   async #connectNext(signal: AbortSignal, timeoutMs: number): Promise<SourceConnection> {
