@@ -144,6 +144,29 @@ tests:
         eval_time: 15m
         exp_samples:
           - { labels: '{alertname="KontikiCorrupt", cluster="bad"}', value: 1 }
+  - name: a peer has another cluster identity
+    interval: 1m
+    input_series:
+      - series: 'kontiki_server_identity_conflict_keys{job="kontiki", cluster="bad", instance="bad1", peer_url="http://m3:2380", side="remote"}'
+        values: 70+0x20
+      - series: 'kontiki_server_identity_conflict_keys{job="kontiki", cluster="bad", instance="bad1", peer_url="http://m3:2380", side="local"}'
+        values: 5+0x20
+    promql_expr_test:
+      - expr: count by (alertname, cluster) (ALERTS{alertstate="firing"})
+        eval_time: 15m
+        exp_samples:
+          - { labels: '{alertname="KontikiIdentityConflict", cluster="bad"}', value: 1 }
+    alert_rule_test:
+      - alertname: KontikiIdentityConflict
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: { severity: critical, job: kontiki, cluster: bad, instance: bad1, peer_url: "http://m3:2380", side: remote }
+            exp_annotations:
+              summary: Member bad1 and the server at http://m3:2380 belong to different clusters
+              description: >-
+                One side was created again or restored without the other. That server has 70 keys, and this member has 5.
+                Either side may have the data that you need.
+              guide: docs/troubleshooting.md#members-hold-different-data
   - name: a member stays in trouble
     interval: 1m
     input_series:

@@ -6,6 +6,7 @@ import { checkAvailability } from './rules/availability.js';
 import { checkCertificates } from './rules/certificates.js';
 import { checkChecklist } from './rules/checklist.js';
 import { aheadOfLeader, checkData, differentOrigins, hasEqualData } from './rules/different-data.js';
+import { checkStrangers, differentIdentities } from './rules/different-identities.js';
 import { checkEndpoints } from './rules/endpoints.js';
 import { checkPerformance } from './rules/performance.js';
 import { checkPrefixQuotas } from './rules/prefix-quotas.js';
@@ -17,6 +18,7 @@ import { labels, versionOf } from './rules/text.js';
 const SEVERITIES: readonly Finding['severity'][] = ['critical', 'warning', 'advice'];
 /** Causes come before their symptoms. */
 const CLUSTER_RULES = [
+  checkStrangers,
   checkAddresses,
   checkAvailability,
   checkData,
@@ -58,7 +60,7 @@ export function needsAction({ findings }: Diagnosis): boolean {
 }
 
 function checkCluster(cluster: Cluster): readonly Finding[] {
-  const difference = differentOrigins(cluster) ?? aheadOfLeader(cluster);
+  const difference = differentIdentities(cluster) ?? differentOrigins(cluster) ?? aheadOfLeader(cluster);
   // The other rules would report its symptoms, with remedies that assume equal data.
   if (difference !== undefined) return [difference, ...checkSettings(cluster)];
   return CLUSTER_RULES.flatMap((rule) => [...rule(cluster)]);

@@ -76,8 +76,16 @@ export interface SelfReport extends Optional<RootReport> {
   readonly id: string;
   readonly keys?: number;
   readonly memoryEstimateBytes?: number;
-  /** The reasons are `origin`, `cluster-id` and `version`. */
+  /** The reasons are `identity`, `origin`, `cluster-id` and `version`. */
   readonly refusedPeers: readonly { readonly id: string; readonly reason: string }[];
+  readonly identity?: string;
+  readonly identityConflicts?: readonly IdentityConflict[];
+}
+
+/** A server with another cluster identity, as it has described itself to a member. */
+export interface IdentityConflict extends Optional<{ revision: number; keys: number }> {
+  readonly id: string;
+  readonly peerUrl: string;
 }
 
 /** With authentication, only root gets these parts. */

@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { freePorts } from '@kontiki-tools/harness';
 import { expect, it, vi } from 'vitest';
+import { runInProcess } from '../in-process.js';
 import { type Choices, PATIENCE, RemedyRig } from '../remedy-rig.js';
 
 type Keys = Readonly<Record<string, string>>;
@@ -64,6 +65,20 @@ async function diverge(rig: RemedyRig, ...flags: string[]): Promise<void> {
   rig.member('m1').launch(flags);
 }
 
+/** m2 and m3 are wiped and bootstrap again while m1 is off. When it returns, they refuse clients. */
+async function wipeMajority(rig: RemedyRig): Promise<void> {
+  await bootstrap(rig, ALL, { a: '1' });
+  await rig.member('m1').stop();
+  for (const name of ['m2', 'm3']) await wipe(rig, name);
+  await rig.start(['m2', 'm3']);
+  rig.member('m1').launch();
+  const text = async (path: string, init?: RequestInit) =>
+    (await fetch(rig.member('m2').clientUrl + path, init)).text();
+  const series = `kontiki_server_identity_conflict_keys{peer_url="${rig.member('m1').peerUrl}",side="remote"} 1`;
+  await expect.poll(() => text('/metrics'), PATIENCE).toContain(series);
+  expect(await text('/v3/kv/put', { method: 'POST', body: '{"key":"YQ=="}' })).toMatch(/on purpose, stop that member/);
+}
+
 /** Reaches the quota. Revision 2 has a value that only the history keeps. */
 async function fill(rig: RemedyRig, keyOf: (i: number) => string): Promise<Choices> {
   await bootstrap(rig, ['m1'], { config: 'old' }, '--quota-backend-bytes=4000000', '--nospace-recovery=false');
@@ -119,6 +134,54 @@ const CASES: readonly Case[] = [
     says: /^(?!.*snapshot restore)/,
     keys: { a: '1' },
     voters: 3,
+  },
+  {
+    title: 'a majority has lost its disks',
+    rule: 'different-identities',
+    breakCluster: (rig) => wipeMajority(rig).then(() => ({ conditions: /keep the data of m1/ })),
+    says: /m2 rejects m1 at \S+ which has another cluster identity: revision 2; keys 1.*Choose the data/,
+    keys: { a: '1' },
+    voters: 3,
+  },
+  {
+    title: 'one machine has missed a reset',
+    rule: 'different-identities',
+    async breakCluster(rig) {
+      await wipeMajority(rig);
+      return {
+        conditions: /keep the data of m2, m3/,
+        actions: [
+          [/Keep the copy of m1/, () => {}],
+          [/Stop (m1) so that nothing restarts it/, (name) => rig.member(name).stop()],
+          [
+            /Wait until (m\d) serves clients again, .*/,
+            (name) => vi.waitFor(() => rig.ctl(name, 'put', 'b', '2'), PATIENCE),
+          ],
+        ],
+      };
+    },
+    says: /m2 refuses clients/,
+    keys: { b: '2' },
+    voters: 3,
+  },
+  {
+    title: 'a learner has missed the reset of a single server',
+    rule: 'separate-clusters',
+    async breakCluster(rig) {
+      rig.join('m2', await addLearner(rig));
+      await expect.poll(() => rig.ctl('m2', 'get', 'a', '--consistency=s'), PATIENCE).toBe('a\n1\n');
+      await rig.member('m2').stop();
+      await wipe(rig, 'm1');
+      await bootstrap(rig, ['m1'], { b: '2' });
+      rig.plan('m1', 'm2');
+      const report = async () => (await runInProcess(['doctor', `--endpoints=${rig.member('m1').clientUrl}`])).stdout;
+      rig.member('m2').launch();
+      await expect.poll(report, PATIENCE).toMatch(/rejects the server.*add\s+its\s+client\s+URL.*stop\s+that/s);
+      return { subject: 'm2', values: { KEPT_ENDPOINT: rig.member('m1').clientUrl } };
+    },
+    says: /Choose the cluster to keep/,
+    keys: { b: '2' },
+    voters: 2,
   },
   {
     title: 'a minority has the wrong data',

@@ -106,6 +106,16 @@ groups:
           summary: The members of cluster {{ $labels.cluster }} have different data
           description: All writes are rejected until the damaged members are rebuilt.
           guide: docs/guides/damaged-member.md
+      - alert: KontikiIdentityConflict
+        expr: kontiki_server_identity_conflict_keys{job="kontiki", side="remote"}
+        labels: { severity: critical }
+        annotations:
+          summary: Member {{ $labels.instance }} and the server at {{ $labels.peer_url }} belong to different clusters
+          description: >-
+            One side was created again or restored without the other. That server has {{ $value }} keys, and this member has
+            {{ with printf "kontiki_server_identity_conflict_keys{instance=%q, side='local'}" $labels.instance | query }}{{ . | first | value }}{{ end }}.
+            Either side may have the data that you need.
+          guide: docs/troubleshooting.md#members-hold-different-data
       - alert: KontikiNoSpace
         expr: max by (cluster) (etcd_debugging_server_alarms{job="kontiki", alarm_type="NOSPACE"}) == 1
         labels: { severity: critical }

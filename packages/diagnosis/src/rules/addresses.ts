@@ -26,7 +26,7 @@ export function checkAddresses(cluster: Cluster): readonly Finding[] {
 function refusedPeers({ running, members }: Cluster): Finding | undefined {
   const evidence = running.flatMap(({ label, server: { report, activePeers } }) =>
     (report?.refusedPeers ?? [])
-      .filter(({ id }) => !activePeers?.includes(id))
+      .filter(({ id, reason }) => reason !== 'identity' && !activePeers?.includes(id))
       .map(({ id, reason }) => {
         const peer = members.find((each) => each.id === id)?.label ?? `a server with the member id ${id}`;
         return `${label} refuses ${peer}: ${REFUSALS[reason] ?? reason}.`;

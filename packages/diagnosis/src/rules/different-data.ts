@@ -133,12 +133,14 @@ export function* checkData(cluster: Cluster): Iterable<Finding> {
  * Copies every version of the data, and gives all members one of them. The operator chooses it, unless one side has
  * never had a key.
  * @param majority  voters that agree and work without the others; empty if there is no such majority
+ * @param alwaysAsks  whether empty data may be what the operator wants, as after a reset
  */
-function chooseData(
+export function chooseData(
   cluster: Cluster,
   majority: readonly RunningMember[],
   others: readonly Member[],
   replace: (member: Member) => readonly Step[],
+  alwaysAsks = false,
 ): readonly Step[] {
   const [first] = majority;
   const ofMajority = first === undefined ? [] : [copyOf(cluster, first)];
@@ -160,7 +162,7 @@ function chooseData(
     ...ofMajority.flatMap((copy) => mergeSteps(copy, first?.server)),
   ];
   const stop = 'Stop the clients, and run this command again if any has written meanwhile';
-  if (only?.member.server?.keys && only.member.trouble.length === 0 && majority.every(isBlank)) {
+  if (!alwaysAsks && only?.member.server?.keys && only.member.trouble.length === 0 && majority.every(isBlank)) {
     return [
       { text: `Keep the data of ${only.member.label}: no other member has any. ${stop}` },
       ...copying,

@@ -30,7 +30,11 @@ function reunite(clusters: readonly Cluster[]): readonly Step[] {
   const withData = clusters.filter(
     ({ hasLeader, running, members }) => !(hasLeader ? running : members).every(isBlank),
   );
-  const certain = withData.length === 1 && bestServer(withData[0]!)?.keys ? withData[0] : undefined;
+  // After a reset, the empty cluster may be the wanted one.
+  const mayBeReset = clusters.some(({ running }) =>
+    running.some(({ server }) => server.report?.identityConflicts?.length),
+  );
+  const certain = !mayBeReset && withData.length === 1 && bestServer(withData[0]!)?.keys ? withData[0] : undefined;
   const kept = certain === undefined ? { url: 'KEPT_ENDPOINT' } : bestServer(certain);
   const choice =
     certain === undefined
@@ -86,6 +90,9 @@ function causesOf(own: Cluster, other: Cluster): readonly string[] {
     }
     if (listed.id !== id || differ(own.id, other.id)) {
       return `${who} is listed as a member by ${labels(own.running)}, but has another cluster id or member id: one side was wiped and bootstrapped again, was restored from a snapshot alone, or has another --initial-cluster or token.`;
+    }
+    if (own.running.some((member) => differ(member.server.report?.identity, server.report?.identity))) {
+      return `${who} has the same ids as a member that is listed by ${labels(own.running)}, but another cluster identity: one side was wiped and bootstrapped again, or was restored, without the other.`;
     }
     return `${who} has the same cluster id as ${labels(own.running)}, but no longer lists them: it was started with --force-new-cluster, or was wiped or restored alone${own.hasLeader ? '' : ', or they were removed and still run with their old data'}.`;
   });
