@@ -24,6 +24,7 @@ export interface ChildOptions {
   readonly descriptors: readonly number[];
   /** Whether this process ignores SIGHUP. */
   readonly ignoresHangup: boolean;
+  readonly onSpawn?: (pid: number) => void;
 }
 
 /** @returns the exit code; 255 after a signal. @throws Error when it cannot be started */
@@ -32,7 +33,9 @@ export async function runChild(command: readonly string[], options: ChildOptions
   const spawnProgram = process.platform === 'win32' ? (await import('cross-spawn')).default.spawn : spawn;
   return new Promise((resolve, reject) => {
     const [program = ''] = command;
-    start(command, options, spawnProgram)
+    const child = start(command, options, spawnProgram);
+    if (child.pid !== undefined) options.onSpawn?.(child.pid);
+    child
       .on('error', (error: NodeJS.ErrnoException) =>
         reject(error.code === 'ENOENT' && !program.includes('/') ? notFound(program) : error),
       )

@@ -17,15 +17,17 @@ export interface Host {
    * Runs a program with the same standard output and error.
    *
    * @param env      beside that of this process
-   * @param options  `isInteractive`: it also gets the standard input
    * @returns its exit code
    * @throws Error when it cannot be started
    */
-  execute(
-    command: readonly string[],
-    env: Readonly<Record<string, string>>,
-    options?: { readonly isInteractive: boolean },
-  ): Promise<number>;
+  execute(command: readonly string[], env: Readonly<Record<string, string>>, options?: ExecuteOptions): Promise<number>;
+}
+
+export interface ExecuteOptions {
+  /** The program also gets the standard input. */
+  readonly isInteractive?: boolean;
+  /** When the signal aborts, the program and its descendants are asked to exit, and are killed after `graceMs`. */
+  readonly stop?: { readonly signal: AbortSignal; readonly graceMs: number };
 }
 
 /** Of a value, a line or a transaction on standard input: far more than servers accept by default. */

@@ -9,6 +9,7 @@ import { badArguments, inputTooLarge } from './exit.js';
 import { type Host, type Input, MAX_INPUT_BYTES } from './host.js';
 import { inheritedDescriptors } from './inherited-descriptors.js';
 import { ProcessOutput } from './process-output.js';
+import { stopProcessTree } from './process-tree.js';
 import { toText } from './text.js';
 
 /** The process that was started from a command line. */
@@ -26,12 +27,32 @@ export function processHost(signals: ProcessSignals): Host {
     sleep: (milliseconds) => delay(milliseconds, undefined, { ref: true }),
     // A command must not outlive the process that keeps its lock.
     onInterrupt: (listener) => signals.onStop(listener, () => children === 0),
-    execute: (command, env, { isInteractive } = { isInteractive: false }) => {
+    execute: async (command, env, { isInteractive = false, stop } = {}) => {
       children++;
       const { ignoresHangup } = signals;
-      return runChild(command, { env, isInteractive, descriptors, ignoresHangup }).finally(() => children--);
+      let pid: number | undefined;
+      let stopped: Promise<void> | undefined;
+      const onSpawn = (started: number): void => {
+        pid = started;
+        if (stop?.signal.aborted) onStop();
+      };
+      const onStop = (): void => {
+        if (pid !== undefined) stopped = stopProcessTree(pid, stop!.graceMs, warnOfSurvivors);
+      };
+      stop?.signal.addEventListener('abort', onStop);
+      try {
+        return await runChild(command, { env, isInteractive, descriptors, ignoresHangup, onSpawn });
+      } finally {
+        stop?.signal.removeEventListener('abort', onStop);
+        await stopped;
+        children--;
+      }
     },
   };
+}
+
+function warnOfSurvivors({ message }: Error): void {
+  process.stderr.write(`Warning: processes of the command may still run (${message}): stop them yourself\n`);
 }
 
 /**

@@ -2,7 +2,7 @@ import type { Host, Output } from '../src/host.js';
 import { run } from '../src/program.js';
 import { toBytes, toText } from '../src/text.js';
 
-export interface RunOptions extends Partial<Pick<Host, 'name' | 'env' | 'execute' | 'onInterrupt'>> {
+export interface RunOptions extends Partial<Pick<Host, 'name' | 'env' | 'execute' | 'onInterrupt' | 'now' | 'sleep'>> {
   /** Of the terminal. Default: the output goes to pipes. */
   readonly columns?: number;
   readonly stdin?: string;

@@ -3,13 +3,16 @@ import { applyEnvironment, variableOf } from '../command-line/environment.js';
 import { Exit, ExitCode } from '../exit.js';
 import { Log } from '../log.js';
 import { createPrinter, type Printer } from '../printers/printer.js';
-import { CallError } from '../session/call-error.js';
+import { CallError, toCallError } from '../session/call-error.js';
 import { endpointsOf } from '../session/discovery.js';
+import { failedWith } from '../session/error-kinds.js';
 import { type CallOptions, Session } from '../session/session.js';
 import { credentialsOf, limitsOf, readTls, type Settings, type TlsFlags, tlsFlagsOf } from '../session/settings.js';
 
 /** Variables of `watch` that stand for arguments. */
 const WATCH_VARIABLES = ['ETCDCTL_WATCH_KEY', 'ETCDCTL_WATCH_RANGE_END'];
+/** Minimum time between two warnings about the same kind of failure. */
+const WARNING_INTERVAL_MS = 60_000;
 
 /** What nearly every command needs: where the cluster is, and how results are printed. */
 export interface Prepared {
@@ -60,6 +63,31 @@ export interface Connected extends Prepared {
 export async function withSession(invocation: Invocation, use: (connected: Connected) => Promise<void>): Promise<void> {
   const prepared = await prepare(invocation);
   await using session = await Session.open(prepared.settings, prepared.log);
+  await use({ ...prepared, session });
+}
+
+/**
+ * {@link withSession} for a command that runs until it is stopped. It leaves a member that has no leader, and warns of
+ * the failures after which the client tries again.
+ */
+export async function withLongSession(
+  invocation: Invocation,
+  use: (connected: Connected) => Promise<void>,
+): Promise<void> {
+  const prepared = await prepare(invocation);
+  const { settings, log } = prepared;
+  await using session = await Session.open({ ...settings, requireLeader: true }, log);
+  const hasPassword = settings.credentials !== undefined && 'password' in settings.credentials;
+  const quietUntilMs = new Map<string, number>();
+  session.client.on('retry', (error) => {
+    const failure = toCallError(error);
+    // Tokens expire regularly, and the client has logged in again.
+    if (hasPassword && failedWith(failure, 'stale-token')) return;
+    const nowMs = invocation.host.now();
+    if (nowMs < (quietUntilMs.get(error.code) ?? nowMs)) return;
+    quietUntilMs.set(error.code, nowMs + WARNING_INTERVAL_MS);
+    log.warn('retrying after a failure', { endpoint: error.endpoint, error: failure.obstacle ?? failure.description });
+  });
   await use({ ...prepared, session });
 }
 

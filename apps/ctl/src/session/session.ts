@@ -11,7 +11,6 @@ const FOREVER_MS = 24 * 60 * 60 * 1000;
 /** Servers close a connection that pings more often than every 5 s. etcdctl raises shorter times to the same value. */
 const MIN_KEEPALIVE_MS = 10_000;
 const DEFAULT_KEEPALIVE_TIMEOUT_MS = 20_000;
-const LOGIN_CHECK_MS = 2000;
 /** As in etcdctl, the login is part of connecting, so `--command-timeout` does not apply. */
 const SLOW_LOGIN = 'check --endpoints, and run "%s doctor"; a slow login needs a higher --dial-timeout';
 const { path: AUTHENTICATE } = rpc.AuthDefinition.methods.authenticate;
@@ -84,7 +83,7 @@ export class Session implements AsyncDisposable {
       const options = { timeout: Math.max(timeoutMs, 1), endpoint, signal };
       response = await this.client.call({ path: method.path, isRepeatable: READS.has(method.path) }, message, options);
     } catch (error) {
-      throw this.#explained(toCallError(error), method.path);
+      throw this.failure(error, method.path);
     }
     if (response.length > maxResponseBytes) {
       throw tooLarge(`grpc: received message larger than max (${response.length} vs. ${maxResponseBytes})`);
@@ -98,32 +97,19 @@ export class Session implements AsyncDisposable {
       const signal = timeoutMs === undefined ? undefined : AbortSignal.timeout(Math.max(timeoutMs, 1));
       return await this.client.stream(path, { signal });
     } catch (error) {
-      throw this.#explained(toCallError(error), path);
+      throw this.failure(error, path);
     }
   }
 
-  /**
-   * Logs in again if a stream has failed because its token has expired or is outdated.
-   * @returns whether a new stream may succeed
-   */
-  async renewLoginAfter(error: CallError): Promise<boolean> {
-    const { credentials } = this.settings;
-    if (credentials === undefined || 'token' in credentials || !failedWith(error, 'stale-token')) return false;
-    // The client replaces its token when a unary call is refused. A restarted member may be the only one to refuse it.
-    const { status } = rpc.MaintenanceDefinition.methods;
-    await Promise.allSettled(
-      this.client.endpoints.map((endpoint) => this.call(status, {}, { endpoint, timeoutMs: LOGIN_CHECK_MS })),
-    );
-    return true;
+  /** Converts an error of {@link client}, and logs the reason if no server has answered. */
+  failure(error: unknown, path: string): CallError {
+    const failure = toCallError(error);
+    explain(failure, path, this.settings.endpoints, this.#log);
+    return failure;
   }
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.client.close();
-  }
-
-  #explained(error: CallError, path: string): CallError {
-    explain(error, path, this.settings.endpoints, this.#log);
-    return error;
   }
 }
 
@@ -135,7 +121,7 @@ function explain({ obstacle }: CallError, method: string, endpoints: readonly st
 }
 
 function connect(
-  { endpoints, tls, keepalive }: Settings,
+  { endpoints, tls, keepalive, requireLeader = false }: Settings,
   auth?: { readonly username: string; readonly password: string | (() => string); readonly token: string | undefined },
 ): Client {
   if (endpoints.length === 0) throw new Exit(ExitCode.BadConnection, 'etcdclient: no available endpoints');
@@ -147,7 +133,7 @@ function connect(
       tls: isPlain ? undefined : tls,
       auth,
       keepalive: keepaliveOf(keepalive),
-      requireLeader: false,
+      requireLeader,
     });
   } catch (error) {
     throw new Exit(ExitCode.BadConnection, (error as Error).message, { cause: error });

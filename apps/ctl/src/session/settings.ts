@@ -16,6 +16,8 @@ export interface Settings {
   readonly keepalive: { readonly timeMs: number; readonly timeoutMs: number };
   readonly maxRequestBytes: number;
   readonly maxResponseBytes: number;
+  /** Whether a member without a leader must reject calls and end streams. Default false. */
+  readonly requireLeader?: boolean;
 }
 
 export type Credentials = { readonly username: string; readonly password: string } | { readonly token: string };

@@ -73,6 +73,16 @@ describe.runIf(process.platform === 'linux')('kontikictl', () => {
     expect(await holders('job')).toBe(0);
   });
 
+  it('stops the command of a lost lock with all its processes, and kills those that ignore the request', async () => {
+    const stubborn = `(trap "" TERM; echo $ETCD_LOCK_KEY; sleep 600)`;
+    const { ended, output } = bash(`exec "$CTL" lock lost -- sh -c 'trap "echo asked; exit" TERM; ${stubborn} & wait'`);
+    await expect.poll(output, SOON).toMatch(/^lost\/\w+\n/);
+    await outputOf(`"$CTL" lease revoke ${output().slice('lost/'.length)}`);
+    // The pipes close only when every process has ended.
+    expect(await ended).toEqual([1, null]);
+    expect(output()).toMatch(/asked.*Error: session expired/s);
+  });
+
   it.each(['put key </dev/zero', 'txn </dev/zero', 'get key --cacert /dev/zero'])(
     'stops reading at %s',
     async (words) => {

@@ -11,6 +11,11 @@ import { expect, it, onTestFinished } from 'vitest';
 
 const program = join(import.meta.dirname, '../../bin/kontikictl.js');
 const PATIENCE = { timeout: 60_000, interval: 200 };
+/** Members with these flags have the same cluster id, so a watch continues. Nothing connects to the URL. */
+const SAME_CLUSTER = [
+  '--initial-advertise-peer-urls=http://127.0.0.1:2380',
+  '--initial-cluster=default=http://127.0.0.1:2380',
+];
 
 it.skipIf(findKontiki() === undefined)(
   'a command that runs on connects with a renewed certificate and CA',
@@ -21,7 +26,7 @@ it.skipIf(findKontiki() === undefined)(
     const renew = async (name: string): Promise<{ readonly port: number; put(): Promise<unknown> }> => {
       const authority = await Authority.create(name);
       const tls = { ...(await authority.issue({ addresses: ['127.0.0.1'] })), ca: authority.certificate };
-      const member = await ServerProcess.start({ kind: 'kontiki', tls: { ...tls, clients: tls } });
+      const member = await ServerProcess.start({ kind: 'kontiki', tls: { ...tls, clients: tls }, flags: SAME_CLUSTER });
       const client = createClient({ endpoints: member.clientUrl, tls, timeout: '1m' });
       onTestFinished(() => client.close().then(() => member.dispose()));
       for (const file of ['cert', 'key', 'ca'] as const) writeFileSync(join(folder, file), tls[file]);

@@ -17,6 +17,19 @@ export interface TrackedLease {
   readonly keyNames: Set<string>;
 }
 
+/** Follows the renewals of one lease. */
+export interface RenewalObserver {
+  /** Called after each renewal. @returns for how many milliseconds after its request the lease may be relied on */
+  renewed(response: rpc.LeaseKeepAliveResponse): number;
+  /** The stream has failed, and a new one would fail in the same way. */
+  refused(error: EtcdError): void;
+}
+
+interface Entry extends TrackedLease {
+  readonly ended: AbortController;
+  observer?: RenewalObserver;
+}
+
 /**
  * Keeps the leases of a client alive on one stream, and notifies every holder exactly once when a lease ends:
  *
@@ -24,13 +37,13 @@ export interface TrackedLease {
  * - A lease leaves `#tracked` only in {@link end}, which aborts its signal: after a revocation by this client, a
  *   response with TTL 0, a missed deadline, a new history of the cluster, or when the client is closed.
  * - A tracked lease always has a deadline in `#schedule`, and `#timer` is set to the earliest one. Deadlines count from
- *   when a request was sent, so none is later than the server's.
+ *   when a request was sent, so none is later than the server's. After {@link observe}, the first response sets it.
  * - After `close` nothing is tracked: a lease granted by a late response has ended already.
  */
 export class LeaseStream {
   readonly #clock: Clock;
   readonly #schedule: RenewalSchedule<LeaseId> = new RenewalSchedule();
-  readonly #tracked: Map<LeaseId, TrackedLease & { readonly ended: AbortController }> = new Map();
+  readonly #tracked: Map<LeaseId, Entry> = new Map();
   readonly #stream: ReconnectingStream;
   #closed: EtcdError | undefined;
   #timer: Timer | undefined;
@@ -53,9 +66,10 @@ export class LeaseStream {
         this.#setTimer();
       },
       // Whether final or not: leases stay valid until their deadlines.
-      closed: (error) => {
+      closed: (error, isFinal) => {
         this.#failure = error;
         this.#schedule.disconnected();
+        if (isFinal) for (const { observer } of this.#tracked.values()) observer?.refused(error);
         this.#setTimer();
       },
     });
@@ -76,18 +90,21 @@ export class LeaseStream {
    * @param autoRenew  whether to renew the lease; else it ends at its deadline
    */
   track(id: LeaseId, term: { ttlMs: number; sentMs: number; autoRenew: boolean }): TrackedLease {
-    let tracked = this.#tracked.get(id);
-    if (tracked === undefined) {
-      const ended = new AbortController();
-      tracked = { ended, signal: ended.signal, keyNames: new Set() };
-      if (this.#closed !== undefined) {
-        ended.abort(this.#closed);
-        return tracked;
-      }
-      this.#tracked.set(id, tracked);
-    }
+    const tracked = this.#entryOf(id);
+    if (tracked.signal.aborted) return tracked;
     this.#schedule.add(id, term.ttlMs, term.sentMs, term.autoRenew);
     if (term.autoRenew) this.#stream.ensureOpen();
+    this.#setTimer();
+    return tracked;
+  }
+
+  /** Starts to track a lease whose TTL is unknown, and renews it at once. Nothing may rely on it before the response. */
+  observe(id: LeaseId, observer: RenewalObserver): TrackedLease {
+    const tracked = this.#entryOf(id);
+    if (tracked.signal.aborted) return tracked;
+    tracked.observer = observer;
+    this.#schedule.addUnconfirmed(id, this.#clock.monotonic());
+    this.#stream.ensureOpen();
     this.#setTimer();
     return tracked;
   }
@@ -112,11 +129,22 @@ export class LeaseStream {
     for (const id of [...this.#tracked.keys()]) this.end(id, error);
   }
 
+  #entryOf(id: LeaseId): Entry {
+    const known = this.#tracked.get(id);
+    if (known !== undefined) return known;
+    const ended = new AbortController();
+    const entry: Entry = { ended, signal: ended.signal, keyNames: new Set() };
+    if (this.#closed === undefined) this.#tracked.set(id, entry);
+    else ended.abort(this.#closed);
+    return entry;
+  }
+
   #received(message: Uint8Array): void {
-    const { ID, TTL } = rpc.LeaseKeepAliveResponse.decode(message);
-    const id = ID as LeaseId;
+    const response = rpc.LeaseKeepAliveResponse.decode(message);
+    const id = response.ID as LeaseId;
+    const ttlMs = response.TTL > 0 ? (this.#tracked.get(id)?.observer?.renewed(response) ?? response.TTL * 1_000) : 0;
     // A late response for an earlier lease with the same id.
-    if (!this.#schedule.renewed(id, TTL * 1_000) || TTL > 0) return;
+    if (!this.#schedule.renewed(id, ttlMs) || ttlMs > 0) return;
     this.end(
       id,
       new EtcdError('LEASE_LOST', 'the server has no such lease any more: it was revoked, or it has expired'),

@@ -1,5 +1,8 @@
 import { Heap } from '@kontiki/std';
 
+/** Until the TTL of a lease is known, this one decides when a response is overdue. */
+const ASSUMED_TTL_MS = 15_000;
+
 /** Actions that are due. */
 export interface Due<L> {
   /** To be renewed now. */
@@ -29,7 +32,8 @@ export class RenewalSchedule<L> {
 
   /** When {@link due} has the next action; `undefined` if never. */
   get nextMs(): number | undefined {
-    return this.#deadlines.peek()?.priority;
+    const nextMs = this.#deadlines.peek()?.priority;
+    return nextMs === Number.POSITIVE_INFINITY ? undefined : nextMs;
   }
 
   /**
@@ -44,6 +48,14 @@ export class RenewalSchedule<L> {
     const timing = this.#leases.get(lease) ?? { ttlMs, autoRenew, expiresMs, renewMs, sentMs: undefined };
     timing.expiresMs = Math.max(timing.expiresMs, expiresMs);
     if (autoRenew && !timing.autoRenew) Object.assign(timing, { autoRenew, renewMs });
+    this.#leases.set(lease, timing);
+    this.#schedule(lease, timing);
+  }
+
+  /** Adds a lease whose TTL is unknown. It is renewed at once, and has no deadline before the first response. */
+  addUnconfirmed(lease: L, nowMs: number): void {
+    const expiresMs = Number.POSITIVE_INFINITY;
+    const timing = { ttlMs: ASSUMED_TTL_MS, autoRenew: true, expiresMs, renewMs: nowMs, sentMs: undefined };
     this.#leases.set(lease, timing);
     this.#schedule(lease, timing);
   }

@@ -35,7 +35,7 @@ export const waitUntilOldest: WaitStrategy = async (space, context, onMustWait) 
     if (candidate === undefined) return;
     onMustWait();
     // After `reset` events are missing, so the queue is read again, as after a delete.
-    const watch = space.watch(blockers.keyOf(candidate), {
+    const watch = blockers.store.watch(candidate.key, {
       from: range.revision + 1,
       only: 'delete',
       as: 'none',

@@ -19,11 +19,11 @@ export interface WatchConsumer {
    */
   events(message: Uint8Array, head: ReadHead, next: number): number | undefined;
   /** All events up to `revision` were delivered. */
-  progress(revision: number): void;
+  progress(revision: number, message: Uint8Array): void;
   /** The stream was closed and will be reopened. Discard incomplete fragments: they are sent again. */
   interrupted(error: EtcdError): void;
-  /** There will be no further events. */
-  ended(error: EtcdError): void;
+  /** There will be no further events. @param message  the response that has canceled the watch, if any */
+  ended(error: EtcdError, message?: Uint8Array): void;
 }
 
 const WATCH = '/etcdserverpb.Watch/Watch';
@@ -32,6 +32,8 @@ const WATCH = '/etcdserverpb.Watch/Watch';
 export class WatchStream {
   readonly #session: WatchSession<WatchConsumer> = new WatchSession();
   readonly #stream: ReconnectingStream;
+  /** The response because of which the stream is being closed. */
+  #refusal: Uint8Array | undefined;
 
   constructor(calls: CallExecutor) {
     this.#stream = new ReconnectingStream(calls, WATCH, {
@@ -92,12 +94,13 @@ export class WatchStream {
         break;
       }
       case 'progress':
-        for (const consumer of update.watches) consumer.progress(update.revision);
+        for (const consumer of update.watches) consumer.progress(update.revision, message);
         break;
       case 'ended':
-        update.watch.ended(update.error);
+        update.watch.ended(update.error, message);
         break;
       case 'stream-failed':
+        this.#refusal = message.slice();
         throw Object.assign(new Error(update.failure.message), update.failure);
     }
   }
@@ -106,9 +109,10 @@ export class WatchStream {
     this.#session.streamClosed();
     for (const consumer of this.#session.watches) {
       if (isFinal) this.#session.remove(consumer);
-      if (isFinal) consumer.ended(error);
+      if (isFinal) consumer.ended(error, this.#refusal);
       else consumer.interrupted(error);
     }
+    this.#refusal = undefined;
   }
 
   #flush(): void {

@@ -24,7 +24,7 @@ export interface PublicFunction {
   readonly parameters: readonly Argument[];
 }
 
-/** All entry points of the package, and their program. */
+/** All published entry points of the package, and their program. */
 export function readDoors(more: readonly string[] = []): {
   readonly program: ts.Program;
   readonly doors: readonly { readonly door: string; readonly file: string }[];
@@ -32,7 +32,8 @@ export function readDoors(more: readonly string[] = []): {
   const { exports } = JSON.parse(readFileSync(join(HOME, 'package.json'), 'utf8')) as {
     readonly exports: Readonly<Record<string, { readonly '@kontiki/source': string }>>;
   };
-  const doors = Object.entries(exports).map(([door, { '@kontiki/source': file }]) => ({
+  const { './internal': _, ...published } = exports;
+  const doors = Object.entries(published).map(([door, { '@kontiki/source': file }]) => ({
     door,
     file: join(HOME, file),
   }));

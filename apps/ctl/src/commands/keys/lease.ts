@@ -1,10 +1,14 @@
+import { isEtcdError } from '@kontiki/client';
+import { keepAlive as keepLeaseAlive } from '@kontiki/client/internal';
 import { rpc } from '@kontiki/proto';
 import type { Run } from '../../command-line/command.js';
 import { badArguments, ExitCode } from '../../exit.js';
 import { parseInt64, toCount } from '../../go/integer.js';
 import { leaseText } from '../../printers/simple.js';
-import { LeaseRenewals } from '../../session/lease-renewals.js';
-import { exitWith, withSession } from '../with-session.js';
+import { aborted } from '../../session/aborted.js';
+import { CallError } from '../../session/call-error.js';
+import type { Session } from '../../session/session.js';
+import { exitWith, withLongSession, withSession } from '../with-session.js';
 import { parseLeaseId } from './lease-id.js';
 
 const { methods } = rpc.LeaseDefinition;
@@ -57,14 +61,42 @@ export const keepAlive: Run = async (invocation) => {
   const { args, flags, host } = invocation;
   if (args.length !== 1) throw badArguments('lease keep-alive command needs lease ID as argument');
   const id = parseLeaseId(args[0]!);
-  await withSession(invocation, async ({ session, print }) => {
-    const renewals = new LeaseRenewals(session, host, id);
-    if (flags.isOn('once')) {
-      const response = await renewals.renew().catch(exitWith(ExitCode.BadConnection));
-      renewals.close();
-      return print.show('leaseKeepAlive', { response });
+  if (flags.isOn('once')) {
+    return withSession(invocation, async ({ session, print }) => {
+      print.show('leaseKeepAlive', { response: await renewOnce(session, id).catch(exitWith(ExitCode.BadConnection)) });
+    });
+  }
+  await withLongSession(invocation, async ({ session, print, log }) => {
+    // Not every output format can print a renewal.
+    const unprintable = new AbortController();
+    const onRenewal = (response: rpc.LeaseKeepAliveResponse): void => {
+      try {
+        print.show('leaseKeepAlive', { response });
+      } catch (error) {
+        unprintable.abort(error);
+      }
+    };
+    const lease = await keepLeaseAlive(session.client, id, { onRenewal }).catch((error: unknown) => {
+      if (isEtcdError(error, 'LEASE_LOST')) return undefined;
+      return exitWith(ExitCode.BadConnection)(session.failure(error, methods.leaseKeepAlive.path));
+    });
+    if (lease !== undefined) {
+      await Promise.race([aborted(lease.signal), aborted(unprintable.signal)]);
+      unprintable.signal.throwIfAborted();
+      log.warn('the lease is lost', { error: (lease.signal.reason as Error).message });
     }
-    await renewals.run((response) => print.show('leaseKeepAlive', { response }));
     if (print.format === 'simple') host.stdout.write(`lease ${leaseText(id)} expired or revoked.\n`);
   });
 };
+
+/** @throws CallError when there is no such lease, or no answer */
+async function renewOnce(session: Session, id: bigint): Promise<rpc.LeaseKeepAliveResponse> {
+  const { path } = methods.leaseKeepAlive;
+  const stream = await session.stream(path);
+  stream.send(rpc.LeaseKeepAliveRequest.encode({ ID: id }).finish());
+  const [message] = (await stream.receive().catch((error) => Promise.reject(session.failure(error, path)))) ?? [];
+  if (message === undefined) throw new CallError('the server has ended the stream');
+  const response = rpc.LeaseKeepAliveResponse.decode(message);
+  if (response.TTL <= 0) throw CallError.of('LeaseNotFound');
+  return response;
+}

@@ -1,4 +1,5 @@
-import type { DeepPartial, kv, rpc } from '@kontiki/proto';
+import { watchResponses } from '@kontiki/client/internal';
+import { type kv, rpc } from '@kontiki/proto';
 import type { Invocation, Run } from '../../command-line/command.js';
 import { Flags } from '../../command-line/flag.js';
 import { parseArguments } from '../../command-line/parse.js';
@@ -7,9 +8,10 @@ import { quote, quoteBytes } from '../../go/quote.js';
 import type { Host } from '../../host.js';
 import { prefixEnd } from '../../prefix-end.js';
 import type { Printer } from '../../printers/printer.js';
-import { WatchStream } from '../../session/watch-stream.js';
+import { aborted } from '../../session/aborted.js';
+import { failedWith } from '../../session/error-kinds.js';
 import { toBytes } from '../../text.js';
-import { type Connected, exitWith, withSession } from '../with-session.js';
+import { type Connected, withLongSession } from '../with-session.js';
 import { WATCH_FLAGS } from './flags.js';
 import { type WatchArguments, watchArguments } from './watch-arguments.js';
 import { splitWords } from './words.js';
@@ -23,30 +25,29 @@ export const watch: Run = async (invocation) => {
   if (env.key === '' && env.rangeEnd !== '') {
     throw badArguments(`ETCDCTL_WATCH_KEY is empty but got ETCDCTL_WATCH_RANGE_END=${quote(env.rangeEnd)}`);
   }
-  if (flags.isOn('interactive')) return withSession(invocation, (connected) => watchTyped(connected, invocation, env));
+  if (flags.isOn('interactive'))
+    return withLongSession(invocation, (connected) => watchTyped(connected, invocation, env));
   const what = watchArguments(args, host.words, env);
-  await withSession(invocation, async ({ session, print }) => {
-    const request = watchRequest(what, flags);
-    const show = (response: rpc.WatchResponse): Promise<void> => showResponse(response, what, print, host);
-    await new WatchStream(session, host).watch(request, show).catch(exitWith(ExitCode.Interrupted));
-  });
+  await withLongSession(invocation, (connected) => follow(watchRequest(what, flags), what, connected, host));
   throw new Exit(ExitCode.Interrupted, 'watch is canceled by the server');
 };
 
 /** Reads `watch` and `progress` commands until the input ends, which is a mistake. */
 async function watchTyped(
-  { session, print }: Connected,
+  connected: Connected,
   { host }: Invocation,
   env: { readonly key: string; readonly rangeEnd: string },
 ): Promise<void> {
-  const stream = new WatchStream(session, host);
+  const failed = new AbortController();
+  const failure = aborted(failed.signal).then(() => undefined);
   const complain = (text: string): void => host.stderr.write(`${text}\n`);
   for (;;) {
-    const line = await host.stdin.readLine();
+    const line = await Promise.race([failure, host.stdin.readLine()]);
+    failed.signal.throwIfAborted();
     if (line === undefined) throw new Exit(ExitCode.InvalidInput, 'error reading watch request line: EOF');
     const [name, ...words] = splitWords(line);
     if (name === undefined) complain(`Invalid command: ${line} (watch and progress supported)`);
-    else if (name === 'progress') stream.requestProgress();
+    else if (name === 'progress') connected.session.client.connection.watches.requestProgress();
     else if (name !== 'watch') complain(`Invalid command ${line} (only support watch)`);
     else if (words.length === 0 && env.key === '') {
       complain(`Invalid command ${line} (command type or key is not provided)`);
@@ -56,8 +57,7 @@ async function watchTyped(
       if ('problem' in parsed) throw badArguments(parsed.problem);
       const what = watchArguments(parsed.args, words, env);
       try {
-        const request = watchRequest(what, flags);
-        void stream.watch(request, (response) => showResponse(response, what, print, host)).catch(() => undefined);
+        follow(watchRequest(what, flags), what, connected, host).catch((error: unknown) => failed.abort(error));
       } catch (error) {
         complain(`Invalid command ${line} (${(error as Error).message})`);
       }
@@ -65,19 +65,39 @@ async function watchTyped(
   }
 }
 
+/** Prints the responses of a watch until the server cancels it. @throws Exit if it ends in another way */
+async function follow(
+  request: rpc.WatchCreateRequest,
+  what: WatchArguments,
+  { session, print, log }: Connected,
+  host: Host,
+): Promise<void> {
+  const show = (response: rpc.WatchResponse): Promise<void> => showResponse(response, what, print, host);
+  const { error, response } = await watchResponses(session.client, request, show);
+  const failure = session.failure(error, rpc.WatchDefinition.methods.watch.path);
+  if (response !== undefined) {
+    // The response only says that the old token is invalid.
+    if (failedWith(failure, 'AuthFailed')) log.warn('cannot log in again', { error: failure.description });
+    return show({ ...response, created: false });
+  }
+  throw new Exit(ExitCode.Interrupted, error.code === 'HISTORY_CHANGED' ? error.message : failure.message, {
+    cause: failure,
+  });
+}
+
 /** @throws Exit when it is told twice where the range ends */
-function watchRequest({ range: [first = '', end] }: WatchArguments, flags: Flags): DeepPartial<rpc.WatchCreateRequest> {
+function watchRequest({ range: [first = '', end] }: WatchArguments, flags: Flags): rpc.WatchCreateRequest {
   const isPrefix = flags.isOn('prefix');
   if (end !== undefined && isPrefix) throw badArguments('`range_end` and `--prefix` are mutually exclusive');
   const key = toBytes(first);
   const all = isPrefix && key.length === 0;
-  return {
+  return rpc.WatchCreateRequest.create({
     key: all ? NUL : key,
     rangeEnd: isPrefix ? (all ? NUL : prefixEnd(key)) : toBytes(end ?? ''),
     startRevision: Math.max(flags.number('rev'), 0),
     prevKv: flags.isOn('prev-kv'),
     progressNotify: flags.isOn('progress-notify'),
-  };
+  });
 }
 
 async function showResponse(

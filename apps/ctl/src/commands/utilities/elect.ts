@@ -1,15 +1,17 @@
-import { rpc } from '@kontiki/proto';
+import { type kv, rpc } from '@kontiki/proto';
+import { equals } from '@kontiki/std';
 import type { Run } from '../../command-line/command.js';
 import { badArguments, Exit, ExitCode } from '../../exit.js';
 import { prefixEnd } from '../../prefix-end.js';
 import { toCallError } from '../../session/call-error.js';
-import { Candidacy } from '../../session/candidacy.js';
 import { toBytes, toText } from '../../text.js';
-import { type Connected, exitWith, withSession } from '../with-session.js';
+import { type Connected, withLongSession } from '../with-session.js';
+import { hold, whileHolding } from './holding.js';
 import { interruption } from './interruption.js';
-import { hold } from './lock.js';
 
 const TTL_SECONDS = 60;
+/** Time for a leader to exit before its lease can expire. */
+const EXIT_MS = 1000;
 
 export const elect: Run = async (invocation) => {
   const { args, flags, host } = invocation;
@@ -20,20 +22,15 @@ export const elect: Run = async (invocation) => {
   const isObserver = flags.isOn('listen');
   if (proposal === undefined && !isObserver) throw badArguments('no proposal argument but -l not set');
   if (proposal !== undefined && isObserver) throw badArguments('proposal given but -l is set');
-  await withSession(invocation, async (connected) => {
+  await withLongSession(invocation, async (connected) => {
     const { signal, stop } = interruption(host);
     if (proposal === undefined) return observe(name, connected, signal).finally(stop);
-    const candidate = { name, value: proposal, ttlSeconds: TTL_SECONDS };
-    const candidacy = await Candidacy.create(connected.session, host, candidate).catch(exitWith());
-    try {
-      await candidacy.waitUntilOldest(signal).catch(exitWith());
-      await hold(candidacy, connected, signal).catch((error: Exit) => {
+    const candidate = { name, value: proposal, ttlSeconds: TTL_SECONDS, marginMs: EXIT_MS, interrupted: signal };
+    await whileHolding(connected, candidate, (held) =>
+      hold(held, connected, signal).catch((error: Exit) => {
         throw new Exit(error.code, `elect: ${error.message}`, { cause: error });
-      });
-    } finally {
-      stop();
-      await candidacy.release().catch(() => undefined);
-    }
+      }),
+    ).finally(stop);
   });
 };
 
@@ -44,22 +41,29 @@ async function observe(name: string, { session, print }: Connected, signal: Abor
   const { CREATE } = rpc.RangeRequest_SortTarget;
   const { ASCEND } = rpc.RangeRequest_SortOrder;
   const first = { key: prefix, rangeEnd: prefixEnd(prefix), limit: 1, sortTarget: CREATE, sortOrder: ASCEND };
+  // After a compaction or a restore, an event `reset` makes the loop read the leader again.
+  const watching = { as: 'bytes', onCompacted: 'resync', signal } as const;
+  let shown: kv.KeyValue | undefined;
+  const show = (header: Partial<rpc.ResponseHeader> | undefined, leader: kv.KeyValue): void => {
+    const isShown =
+      shown?.modRevision === leader.modRevision && equals(shown.key, leader.key) && equals(shown.value, leader.value);
+    shown = leader;
+    if (!isShown) print.show('get', { response: rpc.RangeResponse.create({ header, kvs: [leader] }) });
+  };
   try {
     while (!signal.aborted) {
-      const { header, kvs } = await session.call(rpc.KVDefinition.methods.range, first);
+      const { header, kvs } = await session.call(rpc.KVDefinition.methods.range, first, { signal });
       const from = (header?.revision ?? 0) + 1;
       const leader = kvs[0];
       if (leader === undefined) {
-        for await (const event of keys.watch({ prefix }, { from, only: 'put', signal })) if (event) break;
+        for await (const event of keys.watch({ prefix }, { ...watching, from, only: 'put' })) if (event) break;
         continue;
       }
-      print.show('get', { response: rpc.RangeResponse.create({ header, kvs }) });
-      for await (const event of keys.watch(leader.key, { from, as: 'bytes', signal })) {
-        if (event.type === 'delete') break;
+      show(header, leader);
+      for await (const event of keys.watch(leader.key, { ...watching, from })) {
+        if (event.type !== 'put') break;
         const { value, modRevision, version } = event.kv;
-        const changed = { ...leader, value, modRevision, version };
-        const response = { header: { ...header, revision: event.revision }, kvs: [changed] };
-        print.show('get', { response: rpc.RangeResponse.create(response) });
+        show({ ...header, revision: event.revision }, { ...leader, value, modRevision, version });
       }
     }
   } catch (error) {

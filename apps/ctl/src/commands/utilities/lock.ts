@@ -1,45 +1,34 @@
-import { rpc } from '@kontiki/proto';
 import type { Run } from '../../command-line/command.js';
 import { badArguments, Exit, ExitCode } from '../../exit.js';
-import { Candidacy } from '../../session/candidacy.js';
-import { toBytes } from '../../text.js';
-import { type Connected, exitWith, withSession } from '../with-session.js';
+import { toText } from '../../text.js';
+import { withLongSession } from '../with-session.js';
+import { checkKept, hold, whileHolding } from './holding.js';
 import { interruption } from './interruption.js';
+
+/** The share of the TTL that a command has to exit before it is killed. */
+const GRACE_SHARE = 0.1;
+const MAX_GRACE_MS = 5000;
+/** Time to find and kill the processes of a command after that. */
+const KILL_MS = 100;
 
 export const lock: Run = async (invocation) => {
   const { args, flags, host } = invocation;
   const [name, ...command] = args;
   if (name === undefined) throw badArguments('lock takes a lock name argument and an optional command to execute');
-  await withSession(invocation, async (connected) => {
-    const interrupted = interruption(host);
-    const ttlSeconds = flags.number('ttl');
-    const candidacy = await Candidacy.create(connected.session, host, { name, ttlSeconds }).catch(exitWith());
-    try {
-      await candidacy.waitUntilOldest(interrupted.signal).catch(exitWith());
-      if (command.length > 0) {
-        const env = { ETCD_LOCK_KEY: candidacy.key, ETCD_LOCK_REV: String(candidacy.revision) };
-        const code = await host.execute(command, env).catch((error: Error) => {
-          throw new Exit(ExitCode.Error, error.message);
-        });
-        if (code !== 0) throw new Exit(code, `exit status ${code}`);
-      } else await hold(candidacy, connected, interrupted.signal);
-    } finally {
-      interrupted.stop();
-      await candidacy.release().catch(() => undefined);
-    }
+  const ttlSeconds = flags.number('ttl');
+  const graceMs = Math.min(Math.max(ttlSeconds, 1) * 1000 * GRACE_SHARE, MAX_GRACE_MS);
+  await withLongSession(invocation, async (connected) => {
+    const { signal: interrupted, stop } = interruption(host);
+    await whileHolding(connected, { name, ttlSeconds, marginMs: graceMs + KILL_MS, interrupted }, async (held) => {
+      if (command.length === 0) return hold(held, connected, interrupted);
+      const { key, createRevision, lost } = held;
+      checkKept(lost);
+      const env = { ETCD_LOCK_KEY: toText(key), ETCD_LOCK_REV: String(createRevision) };
+      const code = await host.execute(command, env, { stop: { signal: lost, graceMs } }).catch((error: Error) => {
+        throw new Exit(ExitCode.Error, error.message);
+      });
+      checkKept(lost);
+      if (code !== 0) throw new Exit(code, `exit status ${code}`);
+    }).finally(stop);
   });
 };
-
-/** Prints the key, and keeps it until the user ends the program. @throws Exit when the lease has ended before */
-export async function hold(candidacy: Candidacy, { session, print }: Connected, signal: AbortSignal): Promise<void> {
-  const request = { key: toBytes(candidacy.key) };
-  const response = await session.call(rpc.KVDefinition.methods.range, request).catch(exitWith());
-  if (response.kvs.length === 0) throw new Exit(ExitCode.Error, 'lock lost on init');
-  print.show('get', { response });
-  const ended = new Promise<void>((resolve) => {
-    if (signal.aborted) resolve();
-    signal.addEventListener('abort', () => resolve(), { once: true });
-  });
-  const isLost = await Promise.race([ended.then(() => false), candidacy.lost.then(() => true)]);
-  if (isLost) throw new Exit(ExitCode.Error, 'session expired');
-}

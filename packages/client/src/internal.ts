@@ -1,0 +1,10 @@
+/**
+ * For `kontikictl`, which bundles it: the client's leases, locks and watches, with binary names and whole responses.
+ * Not built, and not published.
+ *
+ * @packageDocumentation
+ */
+export { unlessAborted } from './cancellation.js';
+export { keepAlive } from './lease/keep-alive.js';
+export { waitForMutex } from './recipes/etcd-mutex.js';
+export { watchResponses } from './watch/responses.js';
