@@ -51,6 +51,10 @@ const REMEDIES: readonly (readonly [readonly ErrorKind[] | RegExp, string])[] = 
   [/^accepts 2 arg.* export$/, 'this command converts a data directory; keys are exported by "%s kv export PREFIX"'],
 ];
 
+export function inPlainWords(message: string): string {
+  return PLAIN_WORDS.reduce((text, [pattern, words]) => text.replace(pattern, words), message);
+}
+
 /**
  * The lines that say why the program ends. Programs get etcdctl's text; a person also gets the way out.
  *
@@ -63,11 +67,10 @@ export function errorText(
 ): string {
   const { message, hint } = error;
   if (!stderr.isTerminal) return `Error: ${message}\n`;
-  const plain = PLAIN_WORDS.reduce((text, [pattern, words]) => text.replace(pattern, words), message);
   const remedy =
     hint ??
     REMEDIES.find(([match]) =>
       match instanceof RegExp ? match.test(`${message} ${path ?? ''}`) : failedWith(error, ...match),
     )?.[1];
-  return `Error: ${plain}\n${remedy === undefined ? '' : `Hint: ${remedy.replaceAll('%s', name)}\n`}`;
+  return `Error: ${inPlainWords(message)}\n${remedy === undefined ? '' : `Hint: ${remedy.replaceAll('%s', name)}\n`}`;
 }

@@ -13,7 +13,7 @@ import { parseArguments } from './command-line/parse.js';
 import { suggestions } from './command-line/suggest.js';
 import { commandTree } from './commands/tree.js';
 import { Exit, ExitCode } from './exit.js';
-import { errorText } from './explain.js';
+import { errorText, inPlainWords } from './explain.js';
 import { quote } from './go/quote.js';
 import type { Host } from './host.js';
 
@@ -69,7 +69,10 @@ function failUsage(resolved: ResolvedCommand, problem: string, host: Host): numb
   const path = pathOf(resolved);
   // On a terminal the list of flags would push the error out of sight.
   const usage = host.stderr.isTerminal ? `Run '${path} --help' for usage.` : usageText(resolved);
-  host.stderr.write(`${errorText({ message: problem }, host, path)}${usage}\n`);
+  // No script expects etcdctl's wording from a command that etcdctl does not have.
+  const isAddition = [...resolved.parents, resolved.command].some((each) => each.isAddition);
+  const message = isAddition ? inPlainWords(problem) : problem;
+  host.stderr.write(`${errorText({ message }, host, path)}${usage}\n`);
   return ExitCode.Error;
 }
 

@@ -1,5 +1,6 @@
 import { request as requestTls } from 'node:https';
 import { systemResolver } from '@kontiki/std/node';
+import { httpTargetOf } from './endpoint-url.js';
 import type { Settings } from './settings.js';
 
 const { request: requestPlain } = process.getBuiltinModule('node:http');
@@ -9,14 +10,14 @@ export type Metrics = ReadonlyMap<string, number>;
 
 /** @throws Error when the endpoint has no metrics for us */
 export async function fetchMetrics(endpoint: string, tls: Settings['tls'], timeoutMs?: number): Promise<Metrics> {
-  const isTls = endpoint.startsWith('https://') || (tls !== undefined && !endpoint.startsWith('http://'));
-  const url = `${/^https?:/.test(endpoint) ? '' : isTls ? 'https://' : 'http://'}${endpoint}/metrics`;
+  const { origin, isTls, socketPath } = httpTargetOf(endpoint, tls !== undefined);
+  const url = `${origin}/metrics`;
   const signal = timeoutMs === undefined ? undefined : AbortSignal.timeout(timeoutMs);
   const { lookup } = systemResolver;
   const text = await new Promise<string>((resolve, reject) => {
     const request = isTls
-      ? requestTls(url, { ...tls?.(), defaultPort: 443, signal, lookup })
-      : requestPlain(url, { signal, lookup });
+      ? requestTls(url, { ...tls?.(), defaultPort: 443, socketPath, signal, lookup })
+      : requestPlain(url, { socketPath, signal, lookup });
     request.on('error', reject);
     request.on('response', (response) => {
       const chunks: Buffer[] = [];

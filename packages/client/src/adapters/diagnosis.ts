@@ -1,7 +1,7 @@
 import { connect as connectPlain, type Socket } from 'node:net';
 import { connect as connectTls } from 'node:tls';
 import { systemResolver } from '@kontiki/std/node';
-import type { Endpoint } from '../endpoint.js';
+import { type Endpoint, type SocketAddress, socketAddressOf } from '../endpoint.js';
 import { isEtcdError } from '../errors.js';
 
 /** The preface of an HTTP/2 client with empty SETTINGS. @see RFC 9113 §3.4 */
@@ -69,7 +69,7 @@ export async function diagnose(endpoint: Endpoint, failure: unknown): Promise<st
   // The `tls` function returned invalid material.
   if (isEtcdError(cause, 'INVALID_ARGUMENT')) return cause.message;
   const { code = '', message = '' } = (cause ?? {}) as Partial<NodeJS.ErrnoException>;
-  const address = addressOf(endpoint);
+  const address = socketAddressOf(endpoint);
   if ('path' in address && code === 'ENOENT') {
     return `there is no socket ${address.path}: is the server started, and the path right?`;
   }
@@ -99,17 +99,8 @@ function alertOf(message: string): string | undefined {
   return /:[^:]* alert ([a-z ]+):/.exec(message)?.[1];
 }
 
-type Address = { readonly path: string } | { readonly host: string; readonly port: number };
-
-function addressOf({ address }: Endpoint): Address {
-  const path = /^unix:(?:\/\/(?=\/))?(.+)$/.exec(address)?.[1];
-  if (path !== undefined) return { path };
-  const colon = address.lastIndexOf(':');
-  return { host: address.slice(0, colon).replace(/^\[(.*)\]$/, '$1'), port: Number(address.slice(colon + 1)) };
-}
-
 /** Whether the server responds to HTTP/2 without TLS. */
-function speaksPlain(address: Address): Promise<boolean> {
+function speaksPlain(address: SocketAddress): Promise<boolean> {
   const socket = connectPlain({ ...address, lookup: systemResolver.lookup });
   socket.on('connect', () => socket.write(HTTP2_PREFACE));
   const isSettings = (chunk: Buffer): boolean => chunk.length >= 9 && chunk[3] === 4;
@@ -119,7 +110,7 @@ function speaksPlain(address: Address): Promise<boolean> {
 }
 
 /** Whether the server accepts a TLS handshake. Its certificate does not matter, because nothing is sent. */
-function speaksTls(address: Address): Promise<boolean> {
+function speaksTls(address: SocketAddress): Promise<boolean> {
   const socket = connectTls({
     ...address,
     lookup: systemResolver.lookup,

@@ -1,6 +1,7 @@
+import { existsSync } from 'node:fs';
 import { GrpcChannel, type TlsMaterial } from '@kontiki/grpc/client';
 import type { Clock } from '@kontiki/std';
-import type { Endpoint } from '../endpoint.js';
+import { type Endpoint, serverNameOf, socketAddressOf } from '../endpoint.js';
 import { EtcdError } from '../errors.js';
 import type { CallOptions, Transport } from '../transport.js';
 import { diagnose } from './diagnosis.js';
@@ -17,10 +18,15 @@ const MAX_MESSAGE_BYTES = 2 ** 31 - 1;
 
 /** gRPC over its own socket. @throws EtcdError `INVALID_ARGUMENT` */
 export function connectGrpc(endpoint: Endpoint, { tls = {}, keepalive, clock }: GrpcOptions): Transport {
-  const { address, isTls } = endpoint;
   try {
-    const options = { address, keepalive, clock, maxMessageBytes: MAX_MESSAGE_BYTES, userAgent: 'kontiki-client' };
-    const channel = new GrpcChannel(isTls ? { ...options, tls } : options);
+    const options = {
+      ...targetOf(endpoint),
+      keepalive,
+      clock,
+      maxMessageBytes: MAX_MESSAGE_BYTES,
+      userAgent: 'kontiki-client',
+    };
+    const channel = new GrpcChannel(endpoint.isTls ? { ...options, tls } : options);
     const open = channel.stream.bind(channel);
     return Object.assign(channel, {
       stream: (path: string, call?: CallOptions) => new ResendingStream(() => open(path, call)),
@@ -29,4 +35,13 @@ export function connectGrpc(endpoint: Endpoint, { tls = {}, keepalive, clock }: 
   } catch (cause) {
     throw new EtcdError('INVALID_ARGUMENT', (cause as Error).message, { cause });
   }
+}
+
+function targetOf(endpoint: Endpoint): { readonly address: string; readonly authority?: string } {
+  const socket = socketAddressOf(endpoint);
+  if ('host' in socket) return { address: endpoint.address };
+  // Up to 0.3.0, `unix://run/etcd.sock` meant `/run/etcd.sock`. It still does where only that folder exists.
+  const folder = /^unix:\/\/([^/].*)\//.exec(endpoint.url)?.[1] ?? socket.path;
+  const isFromRoot = endpoint.url.startsWith('unix://') && !existsSync(folder) && existsSync(`/${folder}`);
+  return { address: isFromRoot ? `unix:/${socket.path}` : endpoint.address, authority: serverNameOf(endpoint) };
 }

@@ -10,7 +10,7 @@ import {
   status,
 } from '@grpc/grpc-js';
 import type { GrpcOptions } from '../adapters/grpc.js';
-import type { Endpoint } from '../endpoint.js';
+import { type Endpoint, serverNameOf } from '../endpoint.js';
 import { connectionErrorOf, GrpcJsFailure } from './failure.js';
 
 export interface GrpcJsOptions extends GrpcOptions {
@@ -39,9 +39,10 @@ export class GrpcJsConnection {
   #identityError: Error | undefined;
 
   /** @param tls  for an endpoint with TLS and without `credentials` */
-  constructor({ address }: Endpoint, options: GrpcJsOptions, tls: ConnectionOptions | undefined) {
+  constructor(endpoint: Endpoint, options: GrpcJsOptions, tls: ConnectionOptions | undefined) {
+    const { address } = endpoint;
     const isUnix = address.startsWith('unix:');
-    const host = isUnix ? 'localhost' : address.replace(/:\d+$/, '').replace(/^\[(.*)\]$/, '$1');
+    const host = serverNameOf(endpoint);
     const name = tls?.servername ?? options.channelOptions?.['grpc.ssl_target_name_override'] ?? host;
     const secure = tls && this.#credentialsOf(tls, name);
     this.client = new Client(

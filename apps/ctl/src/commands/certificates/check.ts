@@ -10,6 +10,7 @@ import { applyEnvironment } from '../../command-line/environment.js';
 import { badArguments, Exit, ExitCode } from '../../exit.js';
 import { Log } from '../../log.js';
 import { endpointsOf } from '../../session/discovery.js';
+import { endpointUrl } from '../../session/endpoint-url.js';
 import { Session } from '../../session/session.js';
 import { credentialsOf, limitsOf, readTls, tlsFlagsOf } from '../../session/settings.js';
 import { folderPathOf } from './administrator.js';
@@ -90,7 +91,7 @@ async function checkEndpoints(invocation: Invocation, report: Report): Promise<v
     if (asked.metrics !== undefined) running.push(url);
     return asked;
   };
-  const urls = endpoints.map((each) => (/^(?:https?|unixs?):/.test(each) ? each : `https://${each}`));
+  const urls = endpoints.map((each) => endpointUrl(each, true));
   const answers = (await checkUrls(urls, checkEndpoint)) as readonly (Asked | undefined)[];
   if (certFile !== '' && caFile !== '' && answers.some((each) => each?.answer.kind === 'rejected')) {
     await checkFile(report, { certFile, keyFile, caFile, hosts: [], usages: ['client'] });

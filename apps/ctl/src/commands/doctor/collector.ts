@@ -1,5 +1,6 @@
 import { setMaxListeners } from 'node:events';
 import type { EndpointFacts, Failure, PeerFacts, Sample, StoredMember } from '@kontiki/diagnosis';
+import { endpointUrl } from '../../session/endpoint-url.js';
 import type { Settings } from '../../session/settings.js';
 import { EndpointReader } from './endpoint-reader.js';
 import type { Deadline } from './http.js';
@@ -19,10 +20,7 @@ export class Collector implements AsyncDisposable {
 
   constructor(settings: Settings) {
     this.#settings = settings;
-    const scheme = settings.tls === undefined ? 'http' : 'https';
-    this.#given = settings.endpoints.map((each) =>
-      (/^(?:https?|unixs?):/.test(each) ? each : `${scheme}://${each}`).replace(/\/$/, ''),
-    );
+    this.#given = settings.endpoints.map((each) => endpointUrl(each, settings.tls !== undefined));
   }
 
   /** Resolves when all have responded or failed, and after `timeoutMs` at the latest. */

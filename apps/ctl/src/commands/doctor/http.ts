@@ -3,6 +3,7 @@ import { request as requestTls } from 'node:https';
 import type { ConnectionOptions } from 'node:tls';
 import type { Failure } from '@kontiki/diagnosis';
 import { systemResolver } from '@kontiki/std/node';
+import { httpTargetOf } from '../../session/endpoint-url.js';
 
 const { request: requestPlain } = process.getBuiltinModule('node:http');
 const MAX_BODY_CHARACTERS = 16 * 2 ** 20;
@@ -28,22 +29,22 @@ export function get(
   { signal }: Pick<Deadline, 'signal'>,
   token?: string,
 ): Promise<HttpResult> {
-  const socketPath = /^unixs?:(?:\/\/)?(.*)$/.exec(url)?.[1];
-  const isTls = /^(?:https|unixs):/.test(url);
-  const target = socketPath === undefined ? url : `${isTls ? 'https' : 'http'}://localhost`;
   // Each request has a new connection, which shows how far it gets.
   const options = {
     path,
-    socketPath,
     signal,
     headers: { connection: 'close', ...(token && { authorization: token }) },
   };
   const { lookup } = systemResolver;
   let isConnected = false;
+  let isTls = false;
   return new Promise<HttpResult>((resolve, reject) => {
+    const target = httpTargetOf(url, false);
+    const { origin, socketPath } = target;
+    isTls = target.isTls;
     const request = isTls
-      ? requestTls(target, { ...tls, ...options, lookup, defaultPort: 443 })
-      : requestPlain(target, { ...options, lookup });
+      ? requestTls(origin, { ...tls, ...options, socketPath, lookup, defaultPort: 443 })
+      : requestPlain(origin, { ...options, socketPath, lookup });
     request.on('socket', (socket) =>
       socket.once('connect', () => {
         isConnected = true;
