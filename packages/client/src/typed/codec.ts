@@ -1,5 +1,7 @@
+import { warnOnce } from '@kontiki/std';
 import { check, isObject, type Kind } from '../arguments.js';
-import { type StandardSchema, validate } from './standard-schema.js';
+import { explainLoss, jsonLosses } from './json-loss.js';
+import { describeIssues, pathOf, resultOf, type StandardSchema, validate } from './standard-schema.js';
 
 /** Encodes and decodes values. `In` can be put, `Out` is read; they differ if a schema converts values. */
 export interface Codec<Out, In = Out> {
@@ -35,7 +37,7 @@ export const none: Codec<undefined, never> = {
 /**
  * JSON. With a schema (zod, valibot, arktype: any Standard Schema), values are validated in both directions: a value
  * that is put must be valid input and is stored unchanged; a value that is read is the output of the schema, with its
- * defaults and conversions.
+ * defaults and conversions. A put fails if the schema would reject the stored JSON, as `z.date()` rejects a string.
  *
  * @example
  * json<{ port: number }>()                 // not validated
@@ -45,11 +47,13 @@ export function json<In, Out>(schema: StandardSchema<In, Out>): Codec<Out, In>;
 export function json<T = unknown>(): Codec<T>;
 export function json(schema?: StandardSchema): Codec<unknown> {
   if (schema !== undefined) check('schema', schema, SCHEMA);
+  let hasWarned = false;
   return {
     encode(value) {
       if (schema !== undefined) validate(schema, value);
-      const encoded: string | undefined = JSON.stringify(value);
-      if (encoded === undefined) throw new TypeError(`JSON has no ${typeof value}`);
+      const encoded = stringify(value);
+      if (schema !== undefined) checkReadable(schema, value, encoded);
+      if (!hasWarned && encoded.includes('{}')) hasWarned = warnOfCollection(value);
       return encoded;
     },
     decode(value) {
@@ -57,6 +61,35 @@ export function json(schema?: StandardSchema): Codec<unknown> {
       return schema === undefined ? parsed : validate(schema, parsed);
     },
   };
+}
+
+function stringify(value: unknown): string {
+  let encoded: string | undefined;
+  try {
+    encoded = JSON.stringify(value);
+  } catch (cause) {
+    const loss = [...jsonLosses(value)].find(({ type }) => type === 'bigint');
+    throw loss === undefined ? cause : new TypeError(explainLoss(loss), { cause });
+  }
+  if (encoded === undefined) throw new TypeError(`JSON has no ${typeof value}`);
+  return encoded;
+}
+
+/** One unreadable value would fail every list and watch of its store. @throws TypeError */
+function checkReadable(schema: StandardSchema, value: unknown, encoded: string): void {
+  const { issues } = resultOf(schema, JSON.parse(encoded));
+  if (issues === undefined) return;
+  const rejected = new Set(issues.map((issue) => pathOf(issue).join('.')));
+  const losses = [...jsonLosses(value)];
+  const loss = losses.find(({ field }) => rejected.has(field)) ?? losses.at(-1);
+  throw new TypeError(`it could not be read again (${describeIssues(issues)}). ${explainLoss(loss)}`);
+}
+
+/** The value is readable, and the program may not need the collection, so this is no error. @returns if there is one */
+function warnOfCollection(value: unknown): boolean {
+  const loss = [...jsonLosses(value)].find(({ type }) => type === 'Set' || type === 'Map');
+  if (loss !== undefined) warnOnce('KONTIKI_JSON_LOSS', `json() stores a ${loss.type} as {}: ${explainLoss(loss)}`);
+  return loss !== undefined;
 }
 
 /** Schemas may be functions with properties. */

@@ -27,13 +27,31 @@ export interface StandardIssue {
 
 /** @returns the output of the schema @throws TypeError with all issues and their paths */
 export function validate<Out>(schema: StandardSchema<unknown, Out>, value: unknown): Out {
-  const result = schema['~standard'].validate(value);
-  if (result instanceof Promise) throw new TypeError('the schema validates asynchronously, a codec can not wait');
-  if (result.issues === undefined) return result.value;
-  throw new TypeError(result.issues.map(describe).join('; '));
+  return outputOf(resultOf(schema, value));
 }
 
-function describe({ message, path = [] }: StandardIssue): string {
-  const location = path.map((part) => String(typeof part === 'object' ? part.key : part)).join('.');
-  return location === '' ? message : `${location}: ${message}`;
+/** @throws TypeError if the schema is asynchronous */
+export function resultOf<Out>(schema: StandardSchema<unknown, Out>, value: unknown): StandardResult<Out> {
+  const result = schema['~standard'].validate(value);
+  if (result instanceof Promise) throw new TypeError('the schema validates asynchronously, a codec can not wait');
+  return result;
+}
+
+/** @throws TypeError with all issues and their paths */
+export function outputOf<Out>(result: StandardResult<Out>): Out {
+  if (result.issues === undefined) return result.value;
+  throw new TypeError(describeIssues(result.issues));
+}
+
+export function describeIssues(issues: readonly StandardIssue[]): string {
+  return issues.map(describe).join('; ');
+}
+
+export function pathOf({ path = [] }: StandardIssue): readonly string[] {
+  return Array.from(path, (part) => String(typeof part === 'object' ? part.key : part));
+}
+
+function describe(issue: StandardIssue): string {
+  const location = pathOf(issue).join('.');
+  return location === '' ? issue.message : `${location}: ${issue.message}`;
 }
