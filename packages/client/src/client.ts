@@ -27,6 +27,7 @@ import type { ConnectionEvent, ConnectionStatus } from './connection-events.js';
 import { DURATION, type Duration, toMs } from './duration.js';
 import { type Endpoint, endpointOf } from './endpoint.js';
 import { EndpointPool } from './endpoint-pool.js';
+import { isRepairable } from './error-table.js';
 import { EtcdError } from './errors.js';
 import { KeyPrefix } from './key.js';
 import type { Connection } from './kv/connection.js';
@@ -34,6 +35,7 @@ import { Namespace } from './kv/namespace.js';
 import { Leases } from './lease/leases.js';
 import { LeaseStream } from './lease/stream.js';
 import { CLIENT_OPTIONS, type ClientOptions, KEEPALIVE_OPTIONS, RETRY_OPTIONS } from './options.js';
+import { Outage } from './outage.js';
 import { CREDENTIALS } from './token.js';
 import type { MessageStream, Transport } from './transport.js';
 import { text } from './typed/codec.js';
@@ -106,7 +108,12 @@ export class Client extends Namespace implements AsyncClosable {
     this.maintenance = new Maintenance(calls, () => endpointPool.endpoints);
     if (autoSync !== undefined) {
       // Must not keep the process alive. A failed update is repeated at the next interval.
-      const sync = (): void => void this.cluster.sync().catch(() => undefined);
+      const outage = new Outage(calls, 'update its endpoints');
+      const sync = (): void =>
+        void this.cluster.sync().then(
+          () => outage.end(),
+          (error: unknown) => isRepairable(error) && outage.report(error),
+        );
       this.#syncTimer = (options.clock ?? systemClock).every(toMs(autoSync, 'autoSync'), sync);
     }
   }

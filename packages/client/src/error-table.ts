@@ -99,6 +99,11 @@ export function isTransient(error: unknown): error is EtcdError {
   return error.retryable || error.code === 'MAYBE_APPLIED' || classOf(error)?.isTransient === true;
 }
 
+/** Whether time or an operator may end the error. That holds for all but those that the program has asked for. */
+export function isRepairable(error: unknown): error is EtcdError {
+  return isEtcdError(error) && error.code !== 'CLOSED' && error.code !== 'CANCELED';
+}
+
 /** Whether a transient error may last until an operator acts: an alarm, or a member without memory. */
 export function needsOperator(error: EtcdError): boolean {
   const found = classOf(error);

@@ -14,11 +14,13 @@ export class RetryEvents {
 
   report(error: EtcdError): void {
     for (const observer of this.#observers) callListener(observer, error);
-    if (this.#observers.size > 0 || !needsOperator(error)) return;
-    const problem = `@kontiki/client keeps retrying a request that fails with ${error.code}`;
-    warnOnce(
-      'KONTIKI_RETRYING',
-      `${problem}: check the cluster's alarms and memory. client.on('retry') has the errors`,
-    );
+    if (!needsOperator(error)) return;
+    this.warn(`keeps retrying a request that fails with ${error.code}: check the cluster's alarms and memory`);
+  }
+
+  /** Emits a process warning, unless the program observes the errors itself. */
+  warn(problem: string): void {
+    if (this.#observers.size > 0) return;
+    warnOnce('KONTIKI_RETRYING', `@kontiki/client ${problem}. client.on('retry') has the errors`);
   }
 }

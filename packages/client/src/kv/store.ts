@@ -2,15 +2,15 @@ import { BinaryReader, BinaryWriter } from '@kontiki/proto';
 import { RangeRequestTag } from '@kontiki/proto/tags';
 import { warnOnce } from '@kontiki/std';
 import { CHECKED, COUNT, checkOptions, type KindsOf, required } from '../arguments.js';
-import { type CallExecutor, type Method, REQUEST_OPTIONS, type RequestOptions } from '../call-executor.js';
+import { type Method, REQUEST_OPTIONS, type RequestOptions } from '../call-executor.js';
 import type { Duration } from '../duration.js';
-import { isTransient } from '../error-table.js';
 import { isEtcdError } from '../errors.js';
 import { createProbe, PROBE } from '../history-probe.js';
 import { LEASE, LEASE_OR_KEEP, type LeaseRef } from '../ids.js';
-import { checkRange, type Key, type Range, type Target } from '../key.js';
+import { checkRange, type Key, type Range, type Target, type WireRange } from '../key.js';
 import type { KeyValue } from '../key-value.js';
 import { TTL } from '../lease/lease.js';
+import { Outage } from '../outage.js';
 import { Conditions } from '../txn/condition.js';
 import {
   DELETE_OPTIONS,
@@ -232,16 +232,17 @@ export class Store<V, In = V, K extends Key = string> {
     const { calls, watches: stream } = this.connection;
     const span = this.format.scope.span(target);
     const relist = (signal: AbortSignal): Promise<Page<ValueAs<A, V>, K>> =>
-      retryRead(calls, signal, () => list(calls, this.format, span, { as: options.as, signal }).all());
+      list(calls, this.format, span, { as: options.as, signal }).all();
     const isFuture = (revision: number, signal: AbortSignal): Promise<boolean> => {
       const probe = createProbe((message) => calls.unary(PROBE, message, { signal }));
-      return retryRead(calls, signal, () => probe(span.key, revision)).then(
+      return probe(span.key, revision).then(
         () => false,
         (error: unknown) => isEtcdError(error, 'FUTURE_REVISION') || Promise.reject(error),
       );
     };
+    const createOutage = (): Outage => new Outage(calls, `follow ${nameOf(span)}`);
     return new Watch(
-      { stream, history: calls.history, span, values: this.format.as(options.as as A), relist, isFuture },
+      { stream, history: calls.history, span, values: this.format.as(options.as as A), relist, isFuture, createOutage },
       options,
     );
   }
@@ -253,16 +254,30 @@ export class Store<V, In = V, K extends Key = string> {
   ): Promise<RangeCache<ValueAs<A, V>, K, Name>> {
     checkRange(target);
     checkOptions(options, REPLICA_OPTIONS);
-    const { as, signal } = options;
+    const { as, signal, recover } = options;
     const page = await this.list({ ...target, as, signal }).all();
-    const watch = this.watch(target, { as, signal, from: page.revision + 1, progress: true, onCompacted: 'resync' });
+    const watch = this.watch(target, {
+      as,
+      signal,
+      recover,
+      from: page.revision + 1,
+      progress: true,
+      onCompacted: 'resync',
+    });
     const { calls, watches } = this.connection;
     const requestProgress = (): Promise<void> => {
       watches.requestProgress();
       return calls.sleep(PROGRESS_INTERVAL_MS);
     };
     try {
-      return new RangeCache(watch, page, options, requestProgress, calls.history);
+      return new RangeCache(
+        watch,
+        page,
+        options,
+        requestProgress,
+        calls.history,
+        nameOf(this.format.scope.span(target)),
+      );
     } catch (error) {
       // An index has failed.
       await watch.close();
@@ -317,17 +332,9 @@ export class Store<V, In = V, K extends Key = string> {
   }
 }
 
-/** Retries a read until it succeeds or fails permanently. */
-async function retryRead<T>(calls: CallExecutor, signal: AbortSignal, read: () => Promise<T>): Promise<T> {
-  for (;;) {
-    try {
-      return await read();
-    } catch (error) {
-      if (!isTransient(error)) throw error;
-      calls.retries.report(error);
-      await calls.sleep(calls.options.backoff.maxMs, signal);
-    }
-  }
+/** Names a range in warnings, by its first key. */
+function nameOf({ key }: WireRange): string {
+  return `the keys at ${JSON.stringify(new TextDecoder().decode(key))}`;
 }
 
 function hasTtl({ ttl, lease }: TtlOptions & { readonly lease?: unknown }): boolean {

@@ -1,5 +1,6 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import { TestEnvironment } from '../../test/support/environment.js';
+import { object, typed, where, withoutPaths } from '../../test/support/schemas.js';
 import { configuration } from './index.js';
 
 afterEach(() => vi.restoreAllMocks());
@@ -52,4 +53,45 @@ it('warns that a name with a final slash misses the imported keys', async () => 
   const other = await configuration(loaded.client, 'db/', { port: { default: 1 } });
   expect([other.get('port'), loaded.config.get('port')]).toEqual([1, 2]);
   expect(loaded.warnings).toEqual([expect.stringContaining('remove the slash')]);
+});
+
+const OPTIONAL = typed('string', 'undefined');
+const MIXED = object({ pin: OPTIONAL, port: typed('number'), tag: OPTIONAL });
+const IMPORTED = { '/pin': '1.10', '/port': '5', '/tag': 'true' };
+const DECODED = { pin: '1.10', port: 5, tag: 'true' };
+const COERCED = where(() => true, Boolean);
+const INVALID = Symbol('invalid');
+
+it.each([
+  ['optional strings beside a number', MIXED, { port: 1 }, IMPORTED, DECODED],
+  ['fields that its errors do not name', withoutPaths(MIXED), { port: 1 }, IMPORTED, DECODED],
+  ['the fields of an optional object', MIXED, undefined, IMPORTED, DECODED],
+  ['strings that look like JSON', MIXED, { port: 1 }, { '/pin': '[1]', '/tag': '' }, { pin: '[1]', port: 1, tag: '' }],
+  ['a string that looks like a huge number', typed('string', 'null'), null, { '': '1e999' }, '1e999'],
+  ['null in place of a number', object({ a: typed('number', 'null') }), { a: 1 }, { '/a': 'null' }, { a: null }],
+  ['a word in place of a number', typed('number', 'string'), 1, { '': 'auto' }, 'auto'],
+  ['a string that it parses', where((value) => typeof value === 'string', Number.parseFloat), 1, { '': '5s' }, 5],
+  ['no boolean from a misspelled word', COERCED, false, { '': 'False' }, INVALID],
+  ['no such field either', object({ on: COERCED }), { on: false }, { '/on': 'False' }, INVALID],
+  ['no string from null', typed('string'), '', { '': 'null' }, INVALID],
+  ['no object with one wrong field', MIXED, { port: 1 }, { ...IMPORTED, '/port': '5x' }, INVALID],
+])('a schema reads %s', async (_, schema, like, stored, expected) => {
+  await using client = new TestEnvironment().client();
+  for (const [path, text] of Object.entries(stored)) await client.put(`app/a${path}`, text);
+  const onInvalid = vi.fn();
+  const config = await configuration(client, 'app', { a: { schema, default: like } }, { onInvalid });
+  expect([config.get('a'), onInvalid.mock.calls.length]).toEqual(expected === INVALID ? [like, 1] : [expected, 0]);
+});
+
+it('follows values that JSON does not have, beside a key that is not text', async () => {
+  const environment = new TestEnvironment();
+  await using client = environment.client();
+  const schema = where(Array.isArray, (ids: string[]) => new Set(ids.map(BigInt)));
+  const config = await configuration(client, 'a', { ids: { schema, default: new Set() } });
+  const seen: unknown[] = [];
+  config.on('change', () => seen.push(config.get('ids')));
+  await client.namespace('a/', { keys: 'bytes' }).put(Uint8Array.of(0xff), '');
+  for (const id of [1, 1, 2]) await client.put('a/ids', `["${id}"]`);
+  await environment.clock.advance(0);
+  expect(seen).toEqual([new Set([1n]), new Set([2n])]);
 });

@@ -6,10 +6,9 @@ import { EtcdError } from '../errors.js';
 import type { KeyValue } from '../key-value.js';
 import type { Namespace } from '../kv/namespace.js';
 import type { StandardSchema } from '../typed/standard-schema.js';
-import type { ResetEvent, Watch } from '../watch/watch.js';
-import type { KeyEvent } from '../wire/watch-response.js';
+import type { RangeCache } from '../watch/range-cache.js';
 import { checkNamed } from './named.js';
-import { codecOf, decodeFields, decodeSetting, hasFields } from './setting-values.js';
+import { codecOf, decodeFields, decodeSetting, hasFields, isSameValue } from './setting-values.js';
 
 /** A setting. */
 export interface Setting<V> {
@@ -24,8 +23,26 @@ export interface Setting<V> {
 
 /** Settings by name. */
 export type Settings = Readonly<Record<string, Setting<unknown>>>;
-/** The values of settings. */
-export type Values<S extends Settings> = { readonly [Name in keyof S]: S[Name]['default'] };
+/** The values of settings. Each has the output type of its schema, or else the type of its default. */
+export type Values<S extends Settings> = { readonly [Name in keyof S]: ValueOf<S[Name]> };
+
+/** @inline */
+type ValueOf<T extends Setting<unknown>> = T extends { readonly schema: StandardSchema<unknown, infer Out> }
+  ? unknown extends Out
+    ? T['default']
+    : Out | OtherDefault<T['default'], Out>
+  : T['default'];
+/** A default outside the schema, such as `undefined`. The `string` that `'info'` is widened to is none. @inline */
+type OtherDefault<D, Out> = D extends object ? never : [Extract<Out, D>] extends [never] ? D : never;
+/** The input of a schema that converts values. @inline */
+type InputOf<T> = T extends { readonly schema: StandardSchema<infer In, unknown> }
+  ? unknown extends In
+    ? never
+    : In
+  : never;
+
+/** Keys are read as bytes, because a key of another program need not be text. */
+type Stored = KeyValue<Uint8Array, Uint8Array>;
 
 /** Options of {@link configuration}. */
 export interface ConfigurationOptions {
@@ -43,6 +60,7 @@ const OPTIONS: KindsOf<ConfigurationOptions> = { onInvalid: CALLBACK, signal: SI
 const WARNING = 'KONTIKI_SETTING_IGNORED';
 /** Further keys that are no settings get one common warning. */
 const MAX_UNKNOWN_KEYS = 20;
+const KEY_DECODER = new TextDecoder('utf-8', { ignoreBOM: true });
 
 /** Settings that can be changed at runtime. Each is stored in its own key, as JSON or as a bare string. */
 export class Configuration<S extends Settings> implements AsyncClosable {
@@ -50,67 +68,74 @@ export class Configuration<S extends Settings> implements AsyncClosable {
   readonly #folder: string;
   readonly #settings: S;
   /** The keys of each setting: its own, and those of its fields. */
-  readonly #stored: Map<string, Map<string, KeyValue<Uint8Array>>> = new Map();
+  readonly #stored: Map<string, Map<string, Stored>> = new Map();
   readonly #unknownKeys: Set<string> = new Set();
-  #onInvalid: (error: EtcdError) => void;
   readonly #values: Map<string, unknown> = new Map();
   readonly #observers: Set<(name: keyof S) => void> = new Set();
-  readonly #resetObservers: Set<() => void> = new Set();
-  readonly #watch: Watch<KeyEvent<Uint8Array> | ResetEvent<Uint8Array>>;
+  readonly #cache: RangeCache<Uint8Array, Uint8Array>;
 
   /** @internal */
   constructor(
     space: Namespace,
     folder: string,
     settings: S,
-    page: { readonly revision: number; readonly kvs: readonly KeyValue<Uint8Array>[] },
-    { onInvalid = (error) => warnOfInvalid(folder, error), signal }: ConfigurationOptions,
+    cache: RangeCache<Uint8Array, Uint8Array>,
+    { onInvalid = (error) => warnOfInvalid(folder, error) }: ConfigurationOptions,
   ) {
     this.#space = space;
     this.#folder = folder;
     this.#settings = settings;
+    this.#cache = cache;
     // What it throws for one of the first values rejects `configuration`.
-    this.#onInvalid = onInvalid;
-    this.#all(page.kvs);
-    this.#onInvalid = (error) => callListener(onInvalid, error);
-    const options = { from: page.revision + 1, as: 'bytes', onCompacted: 'resync', signal } as const;
-    this.#watch = space.watch({ prefix: '' }, options);
-    // Fails if the configuration was closed. The last values stay in effect.
-    void this.#follow().catch(() => undefined);
+    this.#apply([...cache.values()], onInvalid);
+    cache.onRevision((changes) => this.#apply(changes, (error) => callListener(onInvalid, error)));
+  }
+
+  /** Whether changes arrive. While it is false, the last values stay in effect; `client.on('retry')` has the errors. */
+  get isCurrent(): boolean {
+    return this.#cache.isCurrent;
   }
 
   /** The current values. */
   get values(): Values<S> {
-    return Object.fromEntries(Object.keys(this.#settings).map((name) => [name, this.get(name)])) as Values<S>;
+    return Object.fromEntries<unknown>(Object.keys(this.#settings).map((name) => [name, this.get(name)])) as Values<S>;
   }
 
   /** The current value. */
   get<Name extends keyof S>(name: Name): Values<S>[Name] {
     const key = this.#key(name);
-    return this.#values.has(key) ? this.#values.get(key) : this.#settings[name]!.default;
+    return (this.#values.has(key) ? this.#values.get(key) : this.#settings[name]!.default) as Values<S>[Name];
   }
 
   /** Stores a value. Observers, including this object, receive it a little later. @throws EtcdError `INVALID_VALUE` */
-  async set<Name extends keyof S>(name: Name, value: Values<S>[Name], options?: RequestOptions): Promise<void> {
+  async set<Name extends keyof S>(
+    name: Name,
+    value: Values<S>[Name] | InputOf<S[Name]>,
+    options?: RequestOptions,
+  ): Promise<void> {
     const key = this.#key(name);
     await this.#space.store({ value: codecOf(this.#settings[key]!) }).put(key, value, options);
   }
 
-  /** Calls `observer` with the name of each changed setting. @returns a function that removes it */
+  /**
+   * Calls `observer` with the name of each changed setting, after the whole transaction has been applied.
+   *
+   * @returns a function that removes it
+   */
   on(event: 'change', observer: (name: keyof S) => void): () => void;
   /** Calls `observer` when all settings were loaded again because the cluster was restored or replaced. */
   on(event: 'reset', observer: () => void): () => void;
   on(event: 'change' | 'reset', observer: (name: keyof S) => void): () => void {
     check('event', event, oneOf('change', 'reset'));
     check('observer', observer, CALLBACK);
-    const observers = event === 'change' ? this.#observers : this.#resetObservers;
-    observers.add(observer as () => void);
-    return () => void observers.delete(observer as () => void);
+    if (event === 'reset') return this.#cache.on('reset', observer as () => void);
+    this.#observers.add(observer);
+    return () => void this.#observers.delete(observer);
   }
 
   /** Stops following changes. */
   close(): Promise<void> {
-    return this.#watch.close();
+    return this.#cache.close();
   }
 
   /** Like {@link close}. */
@@ -123,25 +148,21 @@ export class Configuration<S extends Settings> implements AsyncClosable {
     return String(name);
   }
 
-  async #follow(): Promise<void> {
-    for await (const event of this.#watch) {
-      if (event.type === 'reset') this.#all(event.kvs);
-      else {
-        const name = this.#store(event.key, event.type === 'put' ? event.kv : undefined);
-        if (name !== undefined) this.#changed(name);
-      }
-      if (event.type === 'reset' && event.isNewHistory) for (const each of this.#resetObservers) callListener(each);
+  /** Applies all keys of a revision before it calls the application, which may read any setting. */
+  #apply(changes: readonly { readonly key: Uint8Array }[], onInvalid: (error: EtcdError) => void): void {
+    const names = new Set(
+      changes.flatMap(({ key }) => this.#store(KEY_DECODER.decode(key), this.#cache.get(key)) ?? []),
+    );
+    const before = new Map([...names].map((name) => [name, this.get(name)]));
+    const errors = [...names].flatMap((name) => this.#update(name) ?? []);
+    for (const error of errors) onInvalid(error);
+    for (const [name, value] of before) {
+      if (!isSameValue(value, this.get(name))) for (const observer of this.#observers) callListener(observer, name);
     }
   }
 
-  #all(kvs: readonly KeyValue<Uint8Array>[]): void {
-    this.#stored.clear();
-    for (const kv of kvs) this.#store(kv.key, kv);
-    for (const name of Object.keys(this.#settings)) this.#changed(name);
-  }
-
   /** @returns the setting that the key belongs to */
-  #store(key: string, kv: KeyValue<Uint8Array> | undefined): string | undefined {
+  #store(key: string, kv: Stored | undefined): string | undefined {
     const name = this.#settingOf(key);
     // An import from Consul has an empty key for each folder.
     const isAbsent = kv === undefined || (name !== key && kv.value.length === 0 && /(?:^|\/)$/.test(key));
@@ -161,9 +182,9 @@ export class Configuration<S extends Settings> implements AsyncClosable {
       .find((name) => hasFields(this.#settings[name]!));
   }
 
-  #changed(name: string): void {
+  /** @returns why the setting keeps its last value */
+  #update(name: string): EtcdError | undefined {
     const stored = this.#stored.get(name);
-    const before = JSON.stringify(this.get(name));
     if (stored === undefined || stored.size === 0) this.#values.delete(name);
     else {
       try {
@@ -171,14 +192,13 @@ export class Configuration<S extends Settings> implements AsyncClosable {
       } catch (cause) {
         const message = `${name} keeps its last value: ${cause instanceof Error ? cause.message : cause}`;
         const modRevision = [...stored.values()].reduce((latest, kv) => Math.max(latest, kv.modRevision), 0);
-        return this.#onInvalid(new EtcdError('INVALID_VALUE', message, { key: name, modRevision, cause }));
+        return new EtcdError('INVALID_VALUE', message, { key: name, modRevision, cause });
       }
     }
-    if (JSON.stringify(this.get(name)) === before) return;
-    for (const observer of this.#observers) callListener(observer, name);
+    return undefined;
   }
 
-  #decode(name: string, stored: ReadonlyMap<string, KeyValue<Uint8Array>>): unknown {
+  #decode(name: string, stored: ReadonlyMap<string, Stored>): unknown {
     const setting = this.#settings[name]!;
     const own = stored.get(name);
     if (own === undefined)
@@ -220,8 +240,14 @@ export async function configuration<S extends Settings>(
     );
   }
   const space = client.namespace(`${name}/`);
-  const page = await space.list({ prefix: '', as: 'bytes', signal: options.signal }).all();
-  return new Configuration(space, `${name}/`, settings, page, options);
+  const keys = space.namespace('', { keys: 'bytes' });
+  const cache = await keys.replica({ prefix: '' }, { as: 'bytes', recover: true, signal: options.signal });
+  try {
+    return new Configuration(space, `${name}/`, settings, cache, options);
+  } catch (error) {
+    await cache.close();
+    throw error;
+  }
 }
 
 /** The error's own message may quote the value, which can be a secret. */

@@ -1,5 +1,5 @@
 import type { Namespace } from '../kv/namespace.js';
-import { retryUntilAnswered } from './retry-until-answered.js';
+import { retryUntilRepaired } from './retry-until-answered.js';
 
 /**
  * Deletes a key whenever it is put, until the session ends. For a released key with an unanswered put that may still
@@ -16,7 +16,8 @@ export async function deleteLatePuts(
   value?: string,
 ): Promise<void> {
   try {
-    for await (const _ of space.watch(key, { from, only: 'put', as: 'none', onCompacted: 'resync', signal })) {
+    const puts = space.watch(key, { from, only: 'put', as: 'none', onCompacted: 'resync', recover: true, signal });
+    for await (const _ of puts) {
       await deleteKey(space, key, signal, value);
     }
   } catch {
@@ -49,5 +50,5 @@ function deleteKey(
     .txn()
     .if((t) => (value === undefined ? [] : [t.value(key).eq(value)]))
     .then((t) => [t.delete(key)]);
-  return retryUntilAnswered(space.connection.calls, signal, () => txn.commit());
+  return retryUntilRepaired(space.connection.calls, `release ${key}`, signal, () => txn.commit());
 }

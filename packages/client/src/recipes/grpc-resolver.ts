@@ -1,9 +1,9 @@
+import { messageOf, warnOnce } from '@kontiki/std';
 import { check } from '../arguments.js';
 import { NAMESPACE, type Namespace } from '../kv/namespace.js';
-import { LinkedAbortController } from '../linked-abort-controller.js';
 import type { RangeCache } from '../watch/range-cache.js';
 import { discover, type Instance } from './registry.js';
-import { retryUntilAnswered } from './retry-until-answered.js';
+import { retryUntilRepaired } from './retry-until-answered.js';
 
 /** The required part of the name resolver interface of `@grpc/grpc-js` 1.14, compatible by structure. */
 
@@ -22,7 +22,7 @@ export type GrpcResolverListener = (
 export interface GrpcResolver {
   /** Requests an update. */
   updateResolution(): void;
-  /** Called when the channel is closed. */
+  /** Called when the channel is closed or becomes idle. `updateResolution` starts it again. */
   destroy(): void;
 }
 
@@ -48,36 +48,49 @@ export function grpcResolver(client: Namespace): GrpcResolverConstructor {
     }
 
     readonly #listener: GrpcResolverListener;
-    readonly #end: LinkedAbortController = new LinkedAbortController();
+    readonly #service: string;
+    /** `undefined` while the resolver is destroyed. */
+    #end: AbortController | undefined;
     #instances: RangeCache<Instance> | undefined;
 
     constructor(target: { readonly path: string }, listener: GrpcResolverListener) {
       this.#listener = listener;
-      // Ends when the channel or the client is closed.
-      void this.#follow(target.path).catch(() => undefined);
+      this.#service = target.path;
+      this.updateResolution();
     }
 
     updateResolution(): void {
-      if (this.#instances === undefined) return;
-      const addresses = [...this.#instances.values()].map(({ value }) => ({ addresses: [parse(value.address)] }));
-      this.#listener({ ok: true, value: addresses }, {}, null, '');
+      if (this.#end !== undefined) return this.#publish();
+      this.#end = new AbortController();
+      // Rejects only when the channel or the client is closed.
+      this.#start(this.#end.signal).catch(() => undefined);
     }
 
     destroy(): void {
-      this.#end.abort(undefined);
-      void this.#instances?.close();
+      this.#end?.abort();
+      this.#end = undefined;
+      this.#instances = undefined;
     }
 
-    async #follow(service: string): Promise<void> {
-      const { signal } = this.#end;
-      const found = await retryUntilAnswered(client.connection.calls, signal, () => discover(client, service));
-      await using instances = found;
+    async #start(signal: AbortSignal): Promise<void> {
+      const instances = await retryUntilRepaired(client.connection.calls, `resolve ${this.#service}`, signal, () =>
+        discover(client, this.#service, { recover: true, signal }),
+      );
       if (signal.aborted) return;
       this.#instances = instances;
-      const changes = instances.changes();
-      for (let change = changes.next(); ; change = changes.next()) {
-        this.updateResolution();
-        if ((await change).done) return;
+      instances.onRevision(() => this.#publish());
+      this.#publish();
+    }
+
+    #publish(): void {
+      if (this.#instances === undefined) return;
+      const addresses = [...this.#instances.values()].map(({ value }) => ({ addresses: [parse(value.address)] }));
+      try {
+        this.#listener({ ok: true, value: addresses }, {}, null, '');
+      } catch (error) {
+        // An address that another process has registered must not end this one.
+        const problem = `a channel has rejected the addresses of ${this.#service} (${messageOf(error)})`;
+        warnOnce('KONTIKI_RETRYING', `${problem}. Correct them: it receives them again after each change`);
       }
     }
   };

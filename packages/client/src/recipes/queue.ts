@@ -11,7 +11,7 @@ import { CODEC, type Codec, text } from '../typed/codec.js';
 import { deleteLatePuts, deleteUncertainPut } from './delete-late-puts.js';
 import { checkNamed } from './named.js';
 import { type AcquireOptions, checkAcquireOptions } from './queued-key.js';
-import { retryUntilAnswered } from './retry-until-answered.js';
+import { retryUntilAnswered, retryUntilRepaired } from './retry-until-answered.js';
 import { openSession, type Session } from './session.js';
 import { withWaitLimit } from './wait-limit.js';
 
@@ -124,7 +124,7 @@ export class QueueItem<V> implements AsyncClosable {
       const release = (): Promise<unknown> => txn.commit({ timeout: '3s' });
       // Retried until the session ends, which deletes the claim, too.
       await release().catch(() => {
-        void retryUntilAnswered(this.#space.connection.calls, signal, release).catch(() => undefined);
+        void retryUntilRepaired(this.#space.connection.calls, `release ${key}`, signal, release).catch(() => undefined);
       });
       if (mayArriveLate) void deleteLatePuts(this.#space, key, revision + 1, signal, id);
     }

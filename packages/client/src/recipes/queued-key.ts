@@ -8,7 +8,7 @@ import { LinkedAbortController } from '../linked-abort-controller.js';
 import type { Condition } from '../txn/condition.js';
 import { Candidates } from './candidates.js';
 import { deleteLatePuts, deleteUncertainPut } from './delete-late-puts.js';
-import { retryUntilAnswered } from './retry-until-answered.js';
+import { retryUntilAnswered, retryUntilRepaired } from './retry-until-answered.js';
 import { openSession, SESSION, type Session, type SessionOrTtl } from './session.js';
 import { WAIT_OPTIONS, type Wait, type WaitOptions, withWaitLimit } from './wait-limit.js';
 import { type WaitStrategy, waitUntilOldest } from './wait-strategy.js';
@@ -152,7 +152,7 @@ export class QueuedKey {
         .txn()
         .if((t) => [t.create(key).eq(createRevision)])
         .then((t) => [t.delete(key)]);
-      await retryUntilAnswered(space.connection.calls, session.signal, () => txn.commit());
+      await retryUntilRepaired(space.connection.calls, `release ${key}`, session.signal, () => txn.commit());
       if (mayArriveLate) return void deleteLatePuts(space, key, createRevision + 1, session.signal);
     } catch {
       // The key was never created, or the session or the client is closed and the key expires.

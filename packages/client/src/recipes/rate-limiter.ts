@@ -1,8 +1,9 @@
 import { checkOptions, type Kind, type KindsOf, POSITIVE, required } from '../arguments.js';
 import { DURATION, type Duration, toMs } from '../duration.js';
 import type { Namespace } from '../kv/namespace.js';
+import { backOff } from '../outage.js';
 import { checkNamed } from './named.js';
-import { backOff, retryUntilAnswered } from './retry-until-answered.js';
+import { retryUntilAnswered } from './retry-until-answered.js';
 import { WAIT_OPTIONS, type WaitOptions, withWaitLimit } from './wait-limit.js';
 import { waitUntilFewerThan } from './wait-strategy.js';
 

@@ -1,10 +1,12 @@
 import { type AsyncClosable, messageOf, warnOnce } from '@kontiki/std';
-import { CALLBACK, checkOptions, checkProperties, type KindsOf, NAME, required } from '../arguments.js';
+import { CALLBACK, checkOptions, checkProperties, FLAG, type KindsOf, NAME, required, SIGNAL } from '../arguments.js';
 import { DURATION, type Duration, toMs } from '../duration.js';
+import { isRepairable, isTransient } from '../error-table.js';
 import { EtcdError, isEtcdError } from '../errors.js';
 import type { KeyValue } from '../key-value.js';
 import type { Namespace } from '../kv/namespace.js';
 import { LinkedAbortController } from '../linked-abort-controller.js';
+import { Outage } from '../outage.js';
 import { type Codec, json } from '../typed/codec.js';
 import type { RangeCache } from '../watch/range-cache.js';
 import { checkNamed } from './named.js';
@@ -89,20 +91,33 @@ export class Registration implements AsyncClosable {
   async #run(onSettled: () => void): Promise<void> {
     const { calls } = this.#space.connection;
     const end = this.#end.signal;
-    while (!end.aborted) {
-      const { ttl } = this.#options;
-      await using session = await retryUntilAnswered(calls, end, () => openSession(this.#space, { ttl, signal: end }));
-      const sessionSignal = new LinkedAbortController(end, session.signal);
-      try {
-        await this.#runSession(session.lease.id, sessionSignal.signal, onSettled);
-      } catch (error) {
-        // The server may report the end of the lease before a renewal does.
-        if (isEtcdError(error, 'LEASE_NOT_FOUND')) calls.retries.report(error);
-        else if (!sessionSignal.signal.aborted) throw error;
-      } finally {
-        this.#isListed = false;
-        sessionSignal.unlink();
-      }
+    const outage = new Outage(calls, `list ${this.#instance.address} in ${this.#service}`);
+    let hasReturned = false;
+    const onChecked = (): void => {
+      hasReturned = true;
+      outage.end();
+      onSettled();
+    };
+    // Until `register` has returned, its caller receives the error. No operator can repair invalid metadata.
+    const isRetried = (error: unknown): error is EtcdError =>
+      hasReturned ? isRepairable(error) && error.code !== 'INVALID_VALUE' : isTransient(error);
+    while (!end.aborted) await outage.retry(end, () => this.#withNewSession(onChecked), isRetried);
+  }
+
+  /** Resolves when the session is lost or the registration is closed. */
+  async #withNewSession(onSettled: () => void): Promise<void> {
+    const end = this.#end.signal;
+    await using session = await openSession(this.#space, { ttl: this.#options.ttl, signal: end });
+    const sessionSignal = new LinkedAbortController(end, session.signal);
+    try {
+      await this.#runSession(session.lease.id, sessionSignal.signal, onSettled);
+    } catch (error) {
+      // The server may report the end of the lease before a renewal does.
+      if (isEtcdError(error, 'LEASE_NOT_FOUND')) this.#space.connection.calls.retries.report(error);
+      else if (!sessionSignal.signal.aborted) throw error;
+    } finally {
+      this.#isListed = false;
+      sessionSignal.unlink();
     }
   }
 
@@ -171,13 +186,24 @@ export async function register(
   return registration!;
 }
 
-/** The listed instances of a service, kept up to date: `values()`, `changes()`. @throws EtcdError */
-export async function discover(client: Namespace, service: string): Promise<RangeCache<Instance>> {
+/**
+ * The listed instances of a service, kept up to date: `values()`, `changes()`.
+ *
+ * @param options  as for `replica`. With `recover`, the list survives a changed password or a revoked permission
+ * @throws EtcdError
+ */
+export async function discover(
+  client: Namespace,
+  service: string,
+  options: { readonly recover?: boolean | undefined; readonly signal?: AbortSignal | undefined } = {},
+): Promise<RangeCache<Instance>> {
   checkNamed(client, service);
+  checkOptions(options, { recover: FLAG, signal: SIGNAL });
+  const { recover, signal } = options;
   const listed = client.namespace(`${service}/`).store({ value: instances, onInvalid: 'skip' });
   // Another service may have the name of this one and a slash as its prefix. Addresses may contain slashes, too.
   const includes = ({ key, value }: KeyValue<Instance>): boolean => !key.includes('/') || key === value.address;
-  return listed.replica({ prefix: '' }, { includes });
+  return listed.replica({ prefix: '' }, { includes, recover, signal });
 }
 
 async function isCheckPassing(check: () => unknown): Promise<boolean> {

@@ -1,11 +1,7 @@
 import type { CallExecutor } from '../call-executor.js';
-import { canceled } from '../cancellation.js';
-import { isTransient } from '../error-table.js';
+import { isRepairable, isTransient } from '../error-table.js';
 import type { EtcdError } from '../errors.js';
-import { type Backoff, waitMs } from '../policy/retry.js';
-
-/** Resolution of random numbers. */
-const RANDOM_STEPS = 1 << 16;
+import { Outage } from '../outage.js';
 
 /**
  * Retries a call until it succeeds, fails for good, or the signal aborts. The call must be idempotent, because it is also
@@ -14,32 +10,30 @@ const RANDOM_STEPS = 1 << 16;
  * @param onTransient  called before each retry; it may throw to give up
  * @throws EtcdError
  */
-export async function retryUntilAnswered<T>(
+export function retryUntilAnswered<T>(
   calls: CallExecutor,
   signal: AbortSignal,
   call: () => Promise<T>,
   onTransient?: (error: EtcdError) => void,
 ): Promise<T> {
-  for (let failures = 1; ; failures++) {
-    if (signal.aborted) throw canceled(signal);
-    try {
-      return await call();
-    } catch (error) {
-      if (!isTransient(error)) throw error;
-      onTransient?.(error);
-      calls.retries.report(error);
-      await backOff(calls, calls.options.backoff, failures, signal);
-    }
-  }
+  return new Outage(calls, 'complete a request of a recipe').retry(signal, call, (error): error is EtcdError => {
+    if (!isTransient(error)) return false;
+    onTransient?.(error);
+    return true;
+  });
 }
 
-/** Waits before a retry: a random time up to a maximum that doubles with each failure. */
-export async function backOff(
+/**
+ * Like {@link retryUntilAnswered}, for work without a caller who could receive an error: it also waits for an operator.
+ *
+ * @param task  completes "cannot …" in a warning
+ * @throws EtcdError `CANCELED`, `CLOSED`
+ */
+export function retryUntilRepaired<T>(
   calls: CallExecutor,
-  backoff: Backoff,
-  failures: number,
-  signal?: AbortSignal,
-): Promise<void> {
-  if (signal?.aborted) throw canceled(signal);
-  await calls.sleep(waitMs(backoff, failures, calls.options.random.int(RANDOM_STEPS) / RANDOM_STEPS), signal);
+  task: string,
+  signal: AbortSignal,
+  call: () => Promise<T>,
+): Promise<T> {
+  return new Outage(calls, task).retry(signal, call, isRepairable);
 }

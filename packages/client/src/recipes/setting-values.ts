@@ -1,72 +1,177 @@
 /*
  * The stored forms of a setting. `Configuration.set` writes JSON. `kv import` and the console write strings without
- * quotes, and an import writes each field of an object to its own key.
+ * quotes, and an import writes each field of an object to its own key. So `1234` can be a number or a string. The schema
+ * decides that, or else the type of the default.
  */
 import { type Codec, json } from '../typed/codec.js';
-import type { StandardResult, StandardSchema } from '../typed/standard-schema.js';
+import { outputOf, pathOf, resultOf, type StandardResult, type StandardSchema } from '../typed/standard-schema.js';
 
 interface SettingType {
   readonly schema?: StandardSchema<unknown, unknown> | undefined;
   readonly default: unknown;
 }
 
-/** Reads JSON that suits the setting, or else the text as a string. @throws the error of the first attempt */
+/** One stored key. */
+interface Field {
+  /** Empty for the setting's own key. */
+  readonly path: readonly string[];
+  /** The default at that path. */
+  readonly like: unknown;
+  /** The one or two values that the text can mean, the preferred one first. */
+  readonly readings: readonly unknown[];
+  readonly text: string;
+}
+
+/** Limits the search where a schema does not tell which field it rejects, as for a union of objects. */
+const MAX_COMBINATIONS = 1024;
+const UTF8 = new TextDecoder('utf-8', { fatal: true });
+
+/** Decodes the setting's own key. @throws if it is invalid */
 export function decodeSetting(setting: SettingType, bytes: Uint8Array): unknown {
-  try {
-    return codecOf(setting).decode(bytes);
-  } catch (error) {
-    try {
-      const text = new TextDecoder('utf-8', { fatal: true }).decode(bytes);
-      if (mayBeString(text, setting.default)) return validated(setting, text);
-    } catch {
-      // It is not valid as a string either.
-    }
-    throw error;
-  }
+  return decode(setting, [fieldOf(setting, [], bytes)]);
 }
 
 /** Whether the keys below the setting's name are its fields. */
-export function hasFields({ default: like }: SettingType): boolean {
+export function hasFields({ schema, default: like }: SettingType): boolean {
+  if (like === undefined || like === null) return schema !== undefined;
   return typeOf(like) === 'object' && Object.getPrototypeOf(like) === Object.prototype;
 }
 
-/** The default with some fields replaced. @param fields  by their path, such as `ca/file` */
-export function decodeFields(setting: SettingType, fields: ReadonlyMap<string, Uint8Array>): unknown {
-  let value = setting.default;
-  for (const path of [...fields.keys()].sort()) value = withField(value, path.split('/'), fields.get(path)!);
-  return validated(setting, value);
+/** The default with some fields replaced. @param stored  by their path, such as `ca/file` */
+export function decodeFields(setting: SettingType, stored: ReadonlyMap<string, Uint8Array>): unknown {
+  const fields = [...stored.keys()].sort().map((path) => fieldOf(setting, path.split('/'), stored.get(path)!));
+  return decode(setting, fields);
 }
 
-function withField(like: unknown, [name, ...rest]: readonly string[], bytes: Uint8Array): unknown {
-  if (name === undefined) return decodeSetting({ default: like }, bytes);
-  if (typeOf(like ?? {}) !== 'object') throw new TypeError(`a value of type ${typeOf(like)} has no field ${name}`);
-  const fields = new Map(Object.entries(like ?? {}));
-  return Object.fromEntries(fields.set(name, withField(fields.get(name), rest, bytes)));
+export function codecOf(setting: SettingType): Codec<unknown> {
+  return json(schemaOf(setting));
 }
 
-/** JSON with a syntax error or of the wrong type must be reported, and not pass as a string. */
-function mayBeString(text: string, like: unknown): boolean {
-  // A schema that coerces would read "False" as true, and an empty text as 0.
-  if (typeof like === 'boolean' || typeof like === 'number') return false;
+/** Whether observers need not be told of a change. A schema can produce values that JSON does not have. */
+export function isSameValue(a: unknown, b: unknown): boolean {
+  const replacer = (_: string, part: unknown): unknown => {
+    if (part instanceof Set || part instanceof Map) return [...part];
+    return typeof part === 'bigint' || part instanceof RegExp ? String(part) : part;
+  };
   try {
-    return ['number', 'boolean'].includes(typeof JSON.parse(text));
+    return a === b || JSON.stringify(a, replacer) === JSON.stringify(b, replacer);
   } catch {
-    return !(typeof like === 'string' ? /^\s*"/ : /^\s*(?:["[{]|$)/).test(text);
+    // Values with cycles count as different.
+    return false;
   }
 }
 
-function validated(setting: SettingType, value: unknown): unknown {
-  return codecOf(setting).decode(new TextEncoder().encode(JSON.stringify(value)));
+/** Finds readings of the fields that the schema accepts. */
+function decode(setting: SettingType, fields: readonly Field[]): unknown {
+  const preferred = new Map(fields.map((field) => [field, field.readings[0]]));
+  const first = attempt(setting, preferred);
+  if (first.issues === undefined) return first.value;
+
+  const ambiguous = fields.filter(({ readings }) => readings.length > 1);
+  const attemptOthers = (others: readonly Field[]): StandardResult<unknown> =>
+    attempt(setting, new Map([...preferred, ...others.map((field) => [field, field.readings[1]] as const)]));
+  // Most schemas name the fields that they reject, though some only one at a time.
+  const named: Field[] = [];
+  let { issues } = first;
+  for (;;) {
+    const paths = new Set(issues.map((issue) => pathOf(issue).join('/')));
+    const next = ambiguous.filter((field) => paths.has(field.path.join('/')) && !named.includes(field));
+    if (next.length === 0) break;
+    named.push(...next);
+    const result = attemptOthers(named);
+    if (result.issues === undefined) return result.value;
+    issues = result.issues;
+  }
+  const suspects = ambiguous.filter(
+    (field) =>
+      !named.includes(field) && issues.some((issue) => pathOf(issue).every((name, i) => name === field.path[i])),
+  );
+  for (let bits = 1; bits < Math.min(2 ** suspects.length, MAX_COMBINATIONS); bits++) {
+    const result = attemptOthers([...named, ...suspects.filter((_, i) => Math.floor(bits / 2 ** i) % 2 === 1)]);
+    if (result.issues === undefined) return result.value;
+  }
+  // For a number that is too large, "it is no number" would be the wrong reason.
+  const unsolved = new Set(issues.map((issue) => pathOf(issue).join('/')));
+  const reasons = first.issues.filter((issue) => unsolved.has(pathOf(issue).join('/')));
+  return outputOf({ issues: reasons.length > 0 ? reasons : issues });
 }
 
-export function codecOf({ schema, default: like }: SettingType): Codec<unknown> {
-  if (schema !== undefined) return json(schema);
-  const type = typeOf(like);
+/** Validates one reading of each field. */
+function attempt(setting: SettingType, readings: ReadonlyMap<Field, unknown>): StandardResult<unknown> {
+  const result = validateWith(setting, readings);
+  if (result.issues !== undefined) return result;
+  // A schema that coerces would read "False" as true, and an empty text as 0. One that takes only strings parses them.
+  for (const [field, reading] of readings) {
+    const { path, like, text } = field;
+    const isOwnJson = path.length === 0 && reading !== text;
+    if (isOwnJson || !isNumberOrBoolean(like) || typeof reading === typeof like) continue;
+    const isConverted = typeof valueAt(result.value, path) === typeof like;
+    if (isConverted && validateWith(setting, new Map(readings).set(field, like)).issues === undefined) {
+      return { issues: [{ message: `it is no ${typeof like}`, path }] };
+    }
+  }
+  return result;
+}
+
+function validateWith(setting: SettingType, readings: ReadonlyMap<Field, unknown>): StandardResult<unknown> {
+  let value = setting.default;
+  for (const [{ path }, reading] of readings) value = withField(value, path, reading);
+  // The schema gets the fields of the default in their stored form too, and cannot change the original.
+  return resultOf(schemaOf(setting), JSON.parse(JSON.stringify(value)));
+}
+
+/** @throws if the bytes have no reading */
+function fieldOf(setting: SettingType, path: readonly string[], bytes: Uint8Array): Field {
+  const text = UTF8.decode(bytes);
+  const like = valueAt(setting.default, path);
+  const hasSchema = setting.schema !== undefined;
+  const readings = readingsOf(text, like, hasSchema).filter((reading) => hasSchema || suits(like, reading));
+  if (readings.length === 0) outputOf({ issues: [{ message: `it is no ${typeOf(like)}`, path }] });
+  if (path.length > 0 && typeof like === 'string' && isNumberOrBoolean(readings[0])) readings.reverse();
+  return { path, like, readings, text };
+}
+
+/** The text as JSON, and as a string unless it was probably meant as JSON. @throws SyntaxError if it is neither */
+function readingsOf(text: string, like: unknown, hasSchema: boolean): unknown[] {
+  const mayLookLikeJson = hasSchema && (like === null || typeof like !== 'object');
+  let parsed: unknown;
+  try {
+    parsed = JSON.parse(text);
+  } catch (error) {
+    if ((mayLookLikeJson || typeof like === 'string' ? /^\s*"/ : /^\s*(?:["[{]|$)/).test(text)) throw error;
+    return [text];
+  }
+  // A hash such as 12e4567.
+  if (typeof parsed === 'number' && !Number.isFinite(parsed)) return [text];
+  if (parsed === null || typeof parsed === 'string') return [parsed];
+  return isNumberOrBoolean(parsed) || mayLookLikeJson ? [parsed, text] : [parsed];
+}
+
+function withField(whole: unknown, [name, ...rest]: readonly string[], value: unknown): unknown {
+  if (name === undefined) return value;
+  if (typeOf(whole ?? {}) !== 'object') throw new TypeError(`a value of type ${typeOf(whole)} has no field ${name}`);
+  const fields = new Map(Object.entries(whole ?? {}));
+  return Object.fromEntries(fields.set(name, withField(fields.get(name), rest, value)));
+}
+
+function valueAt(whole: unknown, [name, ...rest]: readonly string[]): unknown {
+  if (name === undefined) return whole;
+  const hasField = typeOf(whole) === 'object' && Object.hasOwn(whole as object, name);
+  return hasField ? valueAt((whole as Record<string, unknown>)[name], rest) : undefined;
+}
+
+function schemaOf({ schema, default: like }: SettingType): StandardSchema {
   const validate = (value: unknown): StandardResult<unknown> =>
-    like === undefined || like === null || typeOf(value) === type
-      ? { value }
-      : { issues: [{ message: `it is no ${type}` }] };
-  return json({ '~standard': { version: 1, vendor: 'kontiki', validate } });
+    suits(like, value) ? { value } : { issues: [{ message: `it is no ${typeOf(like)}` }] };
+  return schema ?? { '~standard': { version: 1, vendor: 'kontiki', validate } };
+}
+
+function suits(like: unknown, value: unknown): boolean {
+  return like === undefined || like === null || typeOf(value) === typeOf(like);
+}
+
+function isNumberOrBoolean(value: unknown): boolean {
+  return typeof value === 'number' || typeof value === 'boolean';
 }
 
 /** Like `typeof`, which does not tell `null` and arrays from other objects. */

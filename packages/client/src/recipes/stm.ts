@@ -18,10 +18,10 @@ import type { LeaseRef } from '../ids.js';
 import { toBytes } from '../key.js';
 import type { KeyValue } from '../key-value.js';
 import type { Store } from '../kv/store.js';
+import { backOff } from '../outage.js';
 import type { Backoff } from '../policy/retry.js';
 import type { Condition } from '../txn/condition.js';
 import type { Op } from '../txn/op.js';
-import { backOff } from './retry-until-answered.js';
 
 /**
  * Which concurrent changes cause a transaction to run again. Each level allows more than the one before:

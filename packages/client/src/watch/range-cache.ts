@@ -1,10 +1,11 @@
-import { type AsyncClosable, synchronous, toLatin1 } from '@kontiki/std';
+import { type AsyncClosable, messageOf, synchronous, toLatin1, warnOnce } from '@kontiki/std';
 import {
   BYTES,
   CALLBACK,
   COUNT,
   check,
   checkOptions,
+  FLAG,
   isObject,
   type Kind,
   type KindsOf,
@@ -18,6 +19,7 @@ import { type History, historyChanged } from '../history.js';
 import { interruptible } from '../interruptible.js';
 import type { Key } from '../key.js';
 import type { KeyValue } from '../key-value.js';
+import { summaryOf } from '../outage.js';
 import { AS, type CodecOrName } from '../typed/codec.js';
 import type { Page } from '../wire/reader.js';
 import type { KeyEvent, WatchBatch } from '../wire/watch-response.js';
@@ -39,6 +41,11 @@ export interface ReplicaOptions<A extends CodecOrName | undefined, V, K extends 
   readonly indexes?: Indexes<V, K, Name> | undefined;
   /** Other keys of the range are treated as absent. @internal */
   readonly includes?: ((kv: KeyValue<V, K>) => boolean) | undefined;
+  /**
+   * After an error such as a changed password or a revoked permission, report it, back off and load again. By default
+   * the cache ends, and its `signal` aborts.
+   */
+  readonly recover?: boolean | undefined;
   /** Closes the cache. */
   readonly signal?: AbortSignal | undefined;
 }
@@ -56,6 +63,7 @@ export const REPLICA_OPTIONS: KindsOf<ReplicaOptions<CodecOrName, unknown, Key, 
   as: AS,
   indexes: INDEXES,
   includes: CALLBACK,
+  recover: FLAG,
   signal: SIGNAL,
 };
 
@@ -82,6 +90,10 @@ export class RangeCache<V = string, K extends Key = string, Name extends string 
   /** Of the history that `#revision` belongs to. */
   #generation: number;
   #revision: number;
+  #isCurrent = true;
+  #onRevision: ((changes: readonly KeyEvent<V, K>[]) => void) | undefined;
+  /** Of the revision that is being applied. */
+  #changes: KeyEvent<V, K>[] = [];
 
   /** @internal */
   constructor(
@@ -90,6 +102,7 @@ export class RangeCache<V = string, K extends Key = string, Name extends string 
     { indexes = {} as Indexes<V, K, Name>, includes = () => true }: ReplicaOptions<CodecOrName | undefined, V, K, Name>,
     requestProgress: () => Promise<void>,
     history: History,
+    name: string,
   ) {
     this.#history = history;
     this.#generation = history.generation;
@@ -100,7 +113,10 @@ export class RangeCache<V = string, K extends Key = string, Name extends string 
     this.#requestProgress = requestProgress;
     this.#revision = page.revision;
     for (const kv of page.kvs) if (includes(kv)) this.#set(idOf(kv.key), kv);
-    void this.#follow();
+    watch.on('status', (status) => {
+      this.#isCurrent = status === 'live';
+    });
+    void this.#follow(name);
   }
 
   /** The revision of the copy. */
@@ -110,6 +126,11 @@ export class RangeCache<V = string, K extends Key = string, Name extends string 
 
   get status(): WatchStatus {
     return this.#watch.status;
+  }
+
+  /** Whether the copy receives changes. False from when the client notices a failure until it watches again. */
+  get isCurrent(): boolean {
+    return this.#isCurrent && this.status !== 'closed';
   }
 
   /**
@@ -134,6 +155,11 @@ export class RangeCache<V = string, K extends Key = string, Name extends string 
     check('observer', observer, CALLBACK);
     this.#observers.add(observer);
     return () => void this.#observers.delete(observer);
+  }
+
+  /** Sets the recipe that is called after each whole revision or reload that has changed keys. @internal */
+  onRevision(observer: (changes: readonly KeyEvent<V, K>[]) => void): void {
+    this.#onRevision = observer;
   }
 
   /** Returns `undefined` if the key does not exist. */
@@ -234,11 +260,14 @@ export class RangeCache<V = string, K extends Key = string, Name extends string 
     }
   }
 
-  async #follow(): Promise<void> {
+  async #follow(name: string): Promise<void> {
     try {
       for await (const batch of this.#watch.batches()) this.#apply(batch);
       this.#ended.abort(new EtcdError('CLOSED', 'the replica is closed'));
     } catch (error) {
+      // A reader of `changes` receives the error. Whether anybody looks at the signal is unknown.
+      if (this.#followers.size === 0 && !isEtcdError(error, 'CLOSED', 'CANCELED'))
+        warnOfEnd(name, this.#revision, error);
       this.#ended.abort(error);
     }
     this.#wake();
@@ -252,6 +281,9 @@ export class RangeCache<V = string, K extends Key = string, Name extends string 
     }
     this.#revision = revision;
     this.#wake();
+    const changes = this.#changes;
+    this.#changes = [];
+    if (changes.length > 0) this.#onRevision?.(changes);
     const [first] = events;
     if (first?.type !== 'reset' || !first.isNewHistory) return;
     this.#generation = this.#history.generation;
@@ -282,6 +314,7 @@ export class RangeCache<V = string, K extends Key = string, Name extends string 
     const id = idOf(event.key);
     const prev = this.#kvs.get(id);
     this.#set(id, kv);
+    this.#changes.push(event);
     for (const pending of this.#followers) {
       const unseen = pending.get(id);
       pending.set(id, { ...event, prev: unseen === undefined ? prev : unseen.prev });
@@ -315,6 +348,14 @@ export class RangeCache<V = string, K extends Key = string, Name extends string 
     for (const wake of this.#waiters) wake();
     this.#waiters.clear();
   }
+}
+
+function warnOfEnd(name: string, revision: number, error: unknown): void {
+  const problem = `the copy of ${name} has ended, and stays at revision ${revision}`;
+  const details = isEtcdError(error)
+    ? `(${summaryOf(error)}). Correct that and create it again. With { recover: true } it loads again by itself`
+    : `(${messageOf(error)}). Correct the function that has thrown this`;
+  warnOnce('KONTIKI_REPLICA_ENDED', `${problem} ${details}`);
 }
 
 /** Closed by its owner, which is not an error for consumers. */

@@ -3,10 +3,12 @@ import { warnOnce } from '@kontiki/std';
 import { CALLBACK, COUNT, check, FLAG, type KindsOf, oneOf, orInfinity, SIGNAL } from '../arguments.js';
 import { callListener } from '../call-listener.js';
 import { canceled } from '../cancellation.js';
+import { isRepairable, isTransient } from '../error-table.js';
 import { EtcdError, isEtcdError } from '../errors.js';
 import { type History, historyChanged } from '../history.js';
 import type { Key, WireRange } from '../key.js';
 import type { KeyValue } from '../key-value.js';
+import type { Outage } from '../outage.js';
 import { AS, type CodecOrName } from '../typed/codec.js';
 import type { Page, Reader } from '../wire/reader.js';
 import { batchesOf, type KeyEvent, type ReadHead, readEvents, type WatchBatch } from '../wire/watch-response.js';
@@ -53,6 +55,8 @@ export interface WatchOptions<A extends CodecOrName | undefined = undefined, C e
    * revision is of a lost history. Default: `'changed'` with `onCompacted: 'resync'`; else it waits, with a warning.
    */
   readonly ifFuture?: 'wait' | 'changed' | undefined;
+  /** With `onCompacted: 'resync'`: after any error, report it, back off and continue with a `reset` event. @internal */
+  readonly recover?: boolean | undefined;
   /** Ends the watch with `CANCELED`. */
   readonly signal?: AbortSignal | undefined;
 }
@@ -66,6 +70,7 @@ export const WATCH_OPTIONS: KindsOf<WatchOptions<CodecOrName, OnCompacted>> = {
   progress: FLAG,
   onCompacted: oneOf('throw', 'resync'),
   ifFuture: oneOf('wait', 'changed'),
+  recover: FLAG,
   signal: SIGNAL,
 };
 
@@ -73,11 +78,13 @@ export const WATCH_OPTIONS: KindsOf<WatchOptions<CodecOrName, OnCompacted>> = {
 export interface WatchSource<V, K extends Key> {
   readonly stream: WatchStream;
   readonly history: History;
+  /** Called at the first failure, which most watches never have. */
+  readonly createOutage: () => Outage;
   readonly span: WireRange;
   readonly values: Reader<V, K>;
-  /** Whether a linearizable read shows that the cluster has not reached the revision. Retries until it knows. */
+  /** Whether a linearizable read shows that the cluster has not reached the revision. */
   readonly isFuture: (revision: number, signal: AbortSignal) => Promise<boolean>;
-  /** Lists the range, and retries until it succeeds. */
+  /** Lists the range. */
   readonly relist: (signal: AbortSignal) => Promise<Page<V, K>>;
 }
 
@@ -106,6 +113,10 @@ export class Watch<E extends { readonly revision: number }> implements AsyncIter
   #status: WatchStatus = 'connecting';
   #createdRevision: number | undefined;
   #revision = 0;
+  /** Whether `from` needs no comparison with the cluster's revision any more. */
+  #isStartChecked: boolean;
+  /** The failures since the watch was last live. */
+  #outage: Outage | undefined;
   /** Of the history that the queued events belong to. */
   #generation: number;
   readonly #end: AbortController = new AbortController();
@@ -122,18 +133,19 @@ export class Watch<E extends { readonly revision: number }> implements AsyncIter
     source.history.readableKey = source.span.key;
     const { only, prevKv = false, progress = false, signal, from = 0 } = options;
     const { ifFuture = options.onCompacted === 'resync' ? 'changed' : undefined } = options;
-    let isStartChecked = ifFuture === 'wait';
+    this.#isStartChecked = ifFuture === 'wait';
     this.#consumer = {
       span: source.span,
       fields: { only, prevKv, progressNotify: progress },
       created: (revision) => {
         // The history has seen the header of this response. Usually the member only lags behind.
-        const isSuspect = !isStartChecked && from - 1 > source.history.mark().revision;
-        isStartChecked = true;
+        const isSuspect = !this.#isStartChecked && from - 1 > source.history.mark().revision;
+        this.#isStartChecked = true;
         if (isSuspect && ifFuture === 'changed') return void this.#startUnlessFuture(from);
         if (isSuspect) void this.#warnIfFuture(from);
         this.#createdRevision ??= revision;
         this.#generation = source.history.generation;
+        this.#outage = undefined;
         this.#setStatus('live');
       },
       events: (message, head, next) => this.#events(message, head, next),
@@ -142,13 +154,10 @@ export class Watch<E extends { readonly revision: number }> implements AsyncIter
       },
       interrupted: (error) => {
         this.#fragments = [];
+        this.#currentOutage().warnIfLasting(error);
         this.#setStatus(this.#createdRevision === undefined ? 'connecting' : 'resuming', error);
       },
-      ended: (error) => {
-        if (options.onCompacted === 'resync' && isEtcdError(error, 'COMPACTED', 'HISTORY_CHANGED'))
-          void this.#resync(error);
-        else this.#finish(error);
-      },
+      ended: (error) => this.#failed(error),
     };
     if (signal?.aborted) this.#abort();
     else {
@@ -244,7 +253,7 @@ export class Watch<E extends { readonly revision: number }> implements AsyncIter
     try {
       readEvents(message, this.#source.values, this.#fragments);
     } catch (error) {
-      this.#finish(error as EtcdError);
+      this.#failed(error as EtcdError);
       return undefined;
     }
     if (head.isFragment) return undefined;
@@ -292,10 +301,10 @@ export class Watch<E extends { readonly revision: number }> implements AsyncIter
   }
 
   async #startUnlessFuture(from: number): Promise<void> {
-    const { stream, history, isFuture } = this.#source;
+    const { stream, history } = this.#source;
     const { generation } = history;
     stream.remove(this.#consumer);
-    const isLost = await isFuture(from - 1, this.#end.signal).catch((error: EtcdError) => this.#finish(error));
+    const isLost = await this.#isFuture(from - 1).catch((error: EtcdError) => this.#finish(error));
     if (this.#status === 'closed') return;
     if (!isLost && generation === history.generation) return stream.add(this.#consumer, from);
     // The caller's state is of no history that the client knows.
@@ -305,17 +314,43 @@ export class Watch<E extends { readonly revision: number }> implements AsyncIter
 
   async #warnIfFuture(from: number): Promise<void> {
     // The watch itself reports why it has ended.
-    if (await this.#source.isFuture(from - 1, this.#end.signal).catch(() => false)) {
+    if (await this.#isFuture(from - 1).catch(() => false)) {
       warnOnce('KONTIKI_FUTURE_REVISION', FUTURE_WARNING);
     }
   }
 
-  /** Missed events are gone: lists the range, and continues from its revision. */
+  #isFuture(revision: number): Promise<boolean> {
+    return this.#read((signal) => this.#source.isFuture(revision, signal));
+  }
+
+  #read<T>(read: (signal: AbortSignal) => Promise<T>): Promise<T> {
+    const { signal } = this.#end;
+    return this.#currentOutage().retry(signal, () => read(signal), this.#options.recover ? isRepairable : isTransient);
+  }
+
+  #currentOutage(): Outage {
+    this.#outage ??= this.#source.createOutage();
+    return this.#outage;
+  }
+
+  /** The watch cannot continue from its revision. */
+  #failed(error: EtcdError): void {
+    if (this.#status === 'closed') return;
+    const { onCompacted, recover } = this.#options;
+    if (onCompacted === 'resync' && (isGap(error) || (recover && isRepairable(error)))) void this.#resync(error);
+    else this.#finish(error);
+  }
+
+  /** Lists the range, and continues from its revision. Every recipe that follows keys recovers through this. */
   async #resync(error: EtcdError): Promise<void> {
+    this.#source.stream.remove(this.#consumer);
     this.#fragments = [];
+    this.#isStartChecked = true;
     this.#setStatus('resuming', error);
     try {
-      const { revision, kvs } = await this.#source.relist(this.#end.signal);
+      if (!isGap(error)) await this.#currentOutage().retryAfter(error, this.#end.signal);
+      const { revision, kvs } = await this.#read(this.#source.relist);
+      if (this.#end.signal.aborted) return;
       const { generation } = this.#source.history;
       const reset = { type: 'reset', revision, kvs, ...(generation !== this.#generation && { isNewHistory: true }) };
       this.#generation = generation;
@@ -355,4 +390,9 @@ export class Watch<E extends { readonly revision: number }> implements AsyncIter
     for (const wake of this.#waiters) wake();
     this.#waiters.clear();
   }
+}
+
+/** Whether the only problem is that missed events are gone. */
+function isGap(error: EtcdError): boolean {
+  return isEtcdError(error, 'COMPACTED', 'HISTORY_CHANGED');
 }

@@ -182,6 +182,8 @@ async function services(): Promise<void> {
   await listed.close();
   const users = await discover(client, 'users');
   expectTypeOf(users).toEqualTypeOf<RangeCache<Instance>>();
+  expectTypeOf((await discover(client, 'users', { recover: true })).isCurrent).toBeBoolean();
+  await client.replica({ prefix: '' }, { recover: true });
   for (const { value } of users.values()) {
     expectTypeOf(value.address).toBeString();
     // Somebody else has written it.
@@ -261,6 +263,32 @@ async function settings(schema: StandardSchema<unknown, 'on' | 'off'>): Promise<
   await config.close();
 }
 
+async function settingsWithSchemas(schema: <In, Out = In>() => StandardSchema<In, Out>): Promise<void> {
+  const config = await configuration(client, 'a', {
+    level: { schema: schema<'info' | 'debug'>(), default: 'info' },
+    hosts: { schema: schema<string[]>(), default: [] },
+    limit: { schema: schema<number | null>(), default: 1 },
+    name: { schema: schema<string>(), default: undefined },
+    db: { schema: schema<{ mode: 'a' | 'b'; pin?: string }>(), default: { mode: 'a' } },
+    delay: { schema: schema<string, number>(), default: 5 },
+    untyped: { schema: schema<unknown>(), default: 5 },
+  });
+  expectTypeOf(config.values).toEqualTypeOf<{
+    readonly level: 'info' | 'debug';
+    readonly hosts: string[];
+    readonly limit: number | null;
+    readonly name: string | undefined;
+    readonly db: { mode: 'a' | 'b'; pin?: string };
+    readonly delay: number;
+    readonly untyped: number;
+  }>();
+  expectTypeOf(config.isCurrent).toBeBoolean();
+  await config.set('limit', null);
+  await config.set('delay', '5s');
+  // @ts-expect-error the schema has no such level
+  await config.set('level', 'loud');
+}
+
 async function schedules(): Promise<void> {
   const timetable: Timetable = { nextRun: (after) => new Date(after.getTime() + 1) };
   const options: ScheduleOptions = { maxDelay: '1h', signal: AbortSignal.timeout(5_000) };
@@ -286,5 +314,5 @@ export const promises: readonly unknown[] = [
   services,
   transactions,
   queues,
-  settings,
+  settingsWithSchemas, settings,
 ];

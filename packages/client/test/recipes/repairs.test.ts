@@ -1,0 +1,115 @@
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { type Client, createClient } from '../../src/index.js';
+import { configuration, grpcResolver, lock, openSession, queue, register } from '../../src/recipes/index.js';
+import { TestEnvironment } from '../support/environment.js';
+import { recordWarnings } from '../support/warnings.js';
+
+const ALWAYS = Number.POSITIVE_INFINITY;
+let environment: TestEnvironment;
+let client: Client;
+beforeEach(() => {
+  environment = new TestEnvironment();
+  client = environment.client();
+});
+afterEach(() => environment.close());
+
+const pass = (): Promise<void> => environment.clock.advance(60_000);
+
+async function failWatches(condition: 'PermissionDenied' | 'AuthFailed' | 'Unhealthy'): Promise<void> {
+  await environment.clock.advance(0);
+  environment.etcd.faults.answer(condition, ALWAYS, { method: 'Watch' });
+  environment.etcd.faults.endStreams();
+  await pass();
+}
+
+function repair(): Promise<void> {
+  environment.etcd.faults.heal();
+  return pass();
+}
+
+it.each(['PermissionDenied', 'AuthFailed', 'Unhealthy'] as const)(
+  'a configuration warns once of each outage with %s, and is current again afterwards',
+  async (condition) => {
+    const warnings = recordWarnings();
+    const config = await configuration(client, 'web', { port: { default: 0 } });
+    expect(config.isCurrent).toBe(true);
+    for (const port of [1, 2]) {
+      await failWatches(condition);
+      await config.set('port', port);
+      expect([config.isCurrent, warnings.length, new Set(warnings).size]).toEqual([false, port, port]);
+      await repair();
+      expect([config.isCurrent, config.get('port')]).toEqual([true, port]);
+    }
+    expect(warnings[0]).toMatch(/^KONTIKI_RETRYING.*web\//);
+  },
+);
+
+it('retries are reported to an observer instead, become rarer, and end with close', async () => {
+  const warnings = recordWarnings();
+  const times: number[] = [];
+  client.on('retry', () => void times.push(environment.clock.monotonic()));
+  const config = await configuration(client, 'web', {});
+  await failWatches('PermissionDenied');
+  expect(times.at(-1)! - times.at(-4)!).toBeGreaterThan(10 * (times[3]! - times[0]!));
+  await config.close();
+  times.length = 0;
+  await pass();
+  await repair();
+  expect([times, warnings, config.isCurrent]).toEqual([[], [], false]);
+});
+
+it('a replica ends with its error and a warning, unless it is asked to recover', async () => {
+  const warnings = recordWarnings();
+  const ending = await client.replica({ prefix: 'a/' }, { as: 'json' });
+  const recovering = await client.replica({ prefix: 'a/' }, { as: 'json', recover: true });
+  await client.put('a/1', 'secret');
+  await pass();
+  expect([ending.signal.reason.code, ending.isCurrent, recovering.isCurrent]).toEqual(['INVALID_VALUE', false, false]);
+  expect(warnings.sort()).toEqual([
+    expect.stringMatching(/^KONTIKI_REPLICA_ENDED.*a\/1.*recover: true/),
+    expect.stringMatching(/^KONTIKI_RETRYING.*a\/1/),
+  ]);
+  expect(warnings.join()).not.toContain('secret');
+  const change = recovering.changes().next();
+  await client.put('a/1', '7');
+  await pass();
+  expect([(await change).value?.key, recovering.get('a/1')?.value, recovering.isCurrent]).toEqual(['a/1', 7, true]);
+});
+
+it('a resolver survives a refused first read, and starts again after its channel was idle', async () => {
+  let count: number | undefined;
+  environment.etcd.faults.answer('PermissionDenied', 3, { method: 'Range' });
+  const resolver = new (grpcResolver(client))({ path: 'api' }, ({ value }) => (count = value.length) > 0, {});
+  await pass();
+  resolver.destroy();
+  await register(client, 'api', { address: 'a:1' });
+  await pass();
+  expect(count).toBe(0);
+  resolver.updateResolution();
+  await pass();
+  expect(count).toBe(1);
+});
+
+it.each(['lock', 'queue item'])('a %s whose release is refused is released after the repair', async (kind) => {
+  const warnings = recordWarnings();
+  const session = await openSession(client);
+  await queue(client, 'b').put('1');
+  const acquire = (): Promise<AsyncDisposable> =>
+    kind === 'lock' ? lock(client, 'a', { session, wait: 0 }) : queue(client, 'b').take({ session, wait: 0 });
+  const held = await acquire();
+  environment.etcd.faults.answer('PermissionDenied', ALWAYS, { method: 'Txn' });
+  await environment.until(Promise.resolve(held[Symbol.asyncDispose]()));
+  await pass();
+  expect(warnings).toEqual([expect.stringContaining('cannot release')]);
+  await repair();
+  await acquire();
+});
+
+it('autoSync reports that it cannot read the members', async () => {
+  const warnings = recordWarnings();
+  const { clock, etcd } = environment;
+  await using _ = createClient({ endpoints: 'memory', transport: etcd.connect, clock, autoSync: '10s' });
+  etcd.faults.answer('PermissionDenied', ALWAYS, { method: 'MemberList' });
+  await pass();
+  expect(warnings).toEqual([expect.stringContaining('cannot update its endpoints')]);
+});
