@@ -168,7 +168,7 @@ beforeAll(async () => {
     queue: [undefined, client, 'jobs', json()],
     'RateLimiter.take': [mails, options],
     rateLimiter: [undefined, client, 'mails', { limit: 5, per: '1m' }],
-    discover: [undefined, client, 'api'],
+    discover: [undefined, client, 'api', {}],
     register: [undefined, client, 'api', { address: 'a:1' }, options],
     readLock: [undefined, client, 'lock/3', options],
     writeLock: [undefined, client, 'lock/3', options],
