@@ -132,7 +132,7 @@ export class CallExecutor {
     this.#clusters = new ClusterCheck(endpointPool, (method, message, timeout, only) =>
       this.unary(method, message, { timeout }, only),
     );
-    this.#token = credentials && new Token(credentials, (message) => this.unary(AUTHENTICATE, message));
+    this.#token = credentials && new Token(credentials, options.clock, (message) => this.unary(AUTHENTICATE, message));
     this.#metadata = new CallMetadata(options.metadata, options.requireLeader);
     this.responses = new ResponseCheck(this.history, options.isMonotonic, (limits) =>
       createProbe((message) => this.unary(PROBE, message, limits)),
@@ -220,6 +220,11 @@ export class CallExecutor {
       this.#sleepers.add(end);
       signal?.addEventListener('abort', abort, { once: true });
     });
+  }
+
+  /** See {@link Token.isLoginDue}. */
+  async isLoginDue(): Promise<boolean> {
+    return this.#token?.isLoginDue() ?? true;
   }
 
   /** Open calls fail with `CLOSED`. Idempotent. */

@@ -1,5 +1,5 @@
 import type { CallExecutor } from './call-executor.js';
-import { canceled } from './cancellation.js';
+import { canceled, unlessAborted } from './cancellation.js';
 import { isTransient } from './error-table.js';
 import type { EtcdError, EtcdErrorCode } from './errors.js';
 import { type Backoff, waitMs } from './policy/retry.js';
@@ -8,7 +8,7 @@ import { type Backoff, waitMs } from './policy/retry.js';
 const RANDOM_STEPS = 1 << 16;
 /** Elections and restarts take less time. An expired certificate looks like them, but lasts. */
 const WARN_AFTER_MS = 30_000;
-/** Repairs take long, and each login with a wrong password makes a member compute a hash. */
+/** A repair takes longer than an election, and each attempt may read a whole range. */
 const REPAIR_BACKOFF_FACTOR = 5;
 const REMEDIES: { readonly [Code in EtcdErrorCode]?: string } = {
   UNAUTHENTICATED: 'Check that the user exists, and that auth.password is a function that returns the current password',
@@ -48,11 +48,12 @@ export class Outage {
   }
 
   /** Reports the error, and waits until the next attempt is due. @throws EtcdError `CANCELED`, `CLOSED` */
-  retryAfter(error: EtcdError, signal: AbortSignal): Promise<void> {
+  async retryAfter(error: EtcdError, signal: AbortSignal): Promise<void> {
     this.report(error);
     const { baseMs, maxMs } = this.#calls.options.backoff;
     const backoff = { baseMs, maxMs: isTransient(error) ? maxMs : maxMs * REPAIR_BACKOFF_FACTOR };
-    return backOff(this.#calls, backoff, ++this.#failures, signal);
+    do await backOff(this.#calls, backoff, ++this.#failures, signal);
+    while (error.code === 'UNAUTHENTICATED' && !(await unlessAborted(this.#calls.isLoginDue(), signal)));
   }
 
   /** Passes the error to the observers of `retry`. Without any, it warns unless the error may still end by itself. */

@@ -1,4 +1,5 @@
 import { rpc } from '@kontiki/proto';
+import type { Clock } from '@kontiki/std';
 import { check, type KindsOf, NAME, required, secret, TEXT } from './arguments.js';
 import { EtcdError, isEtcdError } from './errors.js';
 
@@ -18,16 +19,23 @@ export const CREDENTIALS: KindsOf<Credentials> = {
   token: secret(TEXT),
 };
 
+/** Longest time until a background task tries a rejected password again. */
+const MAX_LOGIN_PAUSE_MS = 300_000;
+
 /** The authentication token of a client. Concurrent calls with a stale token cause one renewal. */
 export class Token {
   readonly #credentials: Credentials;
   readonly #authenticate: (message: Uint8Array) => Promise<Uint8Array>;
+  readonly #clock: Clock;
+  /** The password of the latest logins, if the server has rejected it. */
+  #rejected: { readonly password: string; readonly firstMs: number; readonly lastMs: number } | undefined;
   #value: string | undefined;
   #renewal: Promise<void> | undefined;
 
   /** @param authenticate  makes the Authenticate call */
-  constructor(credentials: Credentials, authenticate: (message: Uint8Array) => Promise<Uint8Array>) {
+  constructor(credentials: Credentials, clock: Clock, authenticate: (message: Uint8Array) => Promise<Uint8Array>) {
     this.#credentials = credentials;
+    this.#clock = clock;
     this.#value = credentials.token;
     this.#authenticate = authenticate;
   }
@@ -46,6 +54,19 @@ export class Token {
     return this.#renewal;
   }
 
+  /**
+   * Whether a background task should try to log in: at once with a new password, and ever more rarely with a rejected
+   * one. Failed logins make a member throttle their address, and so the other programs of this machine too.
+   */
+  async isLoginDue(): Promise<boolean> {
+    if (this.#rejected === undefined) return true;
+    const { password: rejected, firstMs, lastMs } = this.#rejected;
+    if (this.#clock.monotonic() - lastMs >= Math.min((lastMs - firstMs) / 2, MAX_LOGIN_PAUSE_MS)) return true;
+    const { password } = this.#credentials;
+    // If the function fails, the login reports that.
+    return typeof password !== 'string' && (await readPassword(password).catch(() => undefined)) !== rejected;
+  }
+
   async #renew(): Promise<void> {
     const { username, password } = this.#credentials;
     const request = {
@@ -57,9 +78,15 @@ export class Token {
         await this.#authenticate(rpc.AuthenticateRequest.encode(request).finish()),
       ).token;
     } catch (error) {
+      if (isEtcdError(error, 'UNAUTHENTICATED')) {
+        const lastMs = this.#clock.monotonic();
+        const firstMs = this.#rejected?.password === request.password ? this.#rejected.firstMs : lastMs;
+        this.#rejected = { password: request.password, firstMs, lastMs };
+      }
       if (!isEtcdError(error, 'AUTH_NOT_ENABLED')) throw error;
       this.#value = '';
     }
+    this.#rejected = undefined;
   }
 }
 

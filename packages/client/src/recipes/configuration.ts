@@ -23,17 +23,21 @@ export interface Setting<V> {
 
 /** Settings by name. */
 export type Settings = Readonly<Record<string, Setting<unknown>>>;
-/** The values of settings. Each has the output type of its schema, or else the type of its default. */
-export type Values<S extends Settings> = { readonly [Name in keyof S]: ValueOf<S[Name]> };
+/**
+ * The values of settings. Each has the output type of its schema, or else the type of its default. A primitive default
+ * outside the schema, such as `undefined`, is added to the type.
+ */
+export type Values<S extends Settings> = {
+  readonly [Name in keyof S]: S[Name] extends {
+    readonly schema: StandardSchema<unknown, infer Out>;
+    readonly default: infer D;
+  }
+    ? unknown extends Out
+      ? D
+      : Out | (D extends object ? never : [Extract<Out, D>] extends [never] ? D : never)
+    : S[Name]['default'];
+};
 
-/** @inline */
-type ValueOf<T extends Setting<unknown>> = T extends { readonly schema: StandardSchema<unknown, infer Out> }
-  ? unknown extends Out
-    ? T['default']
-    : Out | OtherDefault<T['default'], Out>
-  : T['default'];
-/** A default outside the schema, such as `undefined`. The `string` that `'info'` is widened to is none. @inline */
-type OtherDefault<D, Out> = D extends object ? never : [Extract<Out, D>] extends [never] ? D : never;
 /** The input of a schema that converts values. @inline */
 type InputOf<T> = T extends { readonly schema: StandardSchema<infer In, unknown> }
   ? unknown extends In

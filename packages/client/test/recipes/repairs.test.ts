@@ -113,3 +113,30 @@ it('autoSync reports that it cannot read the members', async () => {
   await pass();
   expect(warnings).toEqual([expect.stringContaining('cannot update its endpoints')]);
 });
+
+it('a rejected password is sent rarely, and a new one at the next retry', async () => {
+  const { clock, etcd } = environment;
+  let [password, reads, logins] = ['old', 0, 0];
+  const readPassword = (): string => {
+    reads++;
+    return password;
+  };
+  await client.auth.users.add('root', { password });
+  await client.auth.users.grantRole('root', 'root');
+  await client.auth.enable();
+  await using app = createClient({
+    ...{ endpoints: 'memory', transport: etcd.connect, clock },
+    auth: { username: 'root', password: readPassword },
+    observers: [({ path }) => void (path.endsWith('Authenticate') && logins++)],
+  });
+  const config = await configuration(app, 'web', {});
+  await app.auth.users.setPassword('root', 'new');
+  etcd.faults.endStreams();
+  await clock.advance(3_600_000);
+  expect(logins).toBeLessThan(reads / 5);
+  for (const before = logins; logins === before; ) await clock.advance(1_000);
+  expect(config.isCurrent).toBe(false);
+  password = 'new';
+  await pass();
+  expect(config.isCurrent).toBe(true);
+});

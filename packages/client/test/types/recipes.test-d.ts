@@ -314,5 +314,6 @@ export const promises: readonly unknown[] = [
   services,
   transactions,
   queues,
-  settingsWithSchemas, settings,
+  settingsWithSchemas,
+  settings,
 ];
