@@ -1,21 +1,25 @@
 import type { LevelStore } from '../level/store-layout.js';
+import type { DeferredWrites } from '../level/wait-warnings.js';
 import { onAbort } from '../node/on-abort.js';
 import type { CallOptions } from '../node/options.js';
 
 /** The position of the options among the arguments of each method. */
 const OPTIONS_AT = { get: 1, getMany: 1, has: 1, hasMany: 1, put: 2, del: 1, batch: 1, clear: 0 } as const;
+const WRITES: ReadonlySet<string> = new Set(['put', 'del', 'batch', 'clear']);
 
 type Method = (...args: unknown[]) => Promise<unknown>;
 
 /**
  * Makes the calls of a database and its sublevels honour their signal while it opens, which takes a standby
  * indefinitely.
+ *
+ * @param writes  gets the writes that have to wait
  */
-export function abortDeferredCalls<K, V>(db: LevelStore<K, V>): void {
+export function abortDeferredCalls<K, V>(db: LevelStore<K, V>, writes: DeferredWrites): void {
   const createSublevel: (...args: unknown[]) => LevelStore<K, V> = Object(db).sublevel.bind(db);
   replaceMethod(db, 'sublevel', (...args) => {
     const sublevel = createSublevel(...args);
-    abortDeferredCalls(sublevel);
+    abortDeferredCalls(sublevel, writes);
     return sublevel;
   });
   for (const [name, at] of Object.entries(OPTIONS_AT)) {
@@ -35,7 +39,11 @@ export function abortDeferredCalls<K, V>(db: LevelStore<K, V>): void {
         );
       });
     };
-    replaceMethod(db, name, value);
+    replaceMethod(db, name, (...args) => {
+      const result = value(...args);
+      // `batch()` returns a chained batch.
+      return db.status === 'opening' && WRITES.has(name) && result instanceof Promise ? writes.track(result) : result;
+    });
   }
   for (const name of ['iterator', 'keys', 'values']) closeWithoutWaiting(db, name);
 }

@@ -1,6 +1,7 @@
 import { warnOnce } from '@kontiki/std';
 import {
   type AbstractBatchOperation,
+  type AbstractDatabaseHooks,
   type AbstractDatabaseOptions,
   AbstractLevel,
   type AbstractOpenOptions,
@@ -19,6 +20,7 @@ import {
 } from '../level/level-member.js';
 import { ignoreUnknownResult, type LevelSession } from '../level/level-session.js';
 import type { ChangeListener } from '../level/level-state-machine.js';
+import { DeferredWrites } from '../level/wait-warnings.js';
 import { encodeWrite, type Pair, type Requirement } from '../level/write.js';
 import { OPTION_NAMES } from '../node/check-options.js';
 import type { CallOptions } from '../node/options.js';
@@ -80,6 +82,8 @@ type AnyListener = (...args: any[]) => void;
 
 // biome-ignore lint/correctness/noUnusedVariables: it must have the parameters of the class
 export interface ReplicatedLevel<K = string, V = string> {
+  // biome-ignore lint/suspicious/noExplicitAny: with `this`, the class would not be assignable to `AbstractLevel`
+  hooks: AbstractDatabaseHooks<any>;
   on<Name extends keyof Events>(event: Name, listener: Events[Name]): this;
   on(event: string | symbol, listener: AnyListener): this;
   once<Name extends keyof Events>(event: Name, listener: Events[Name]): this;
@@ -105,6 +109,7 @@ export interface ReplicatedLevel<K = string, V = string> {
 // biome-ignore lint/suspicious/noUnsafeDeclarationMerging: the interface only adds overloads to inherited methods
 export class ReplicatedLevel<K = string, V = string> extends AbstractLevel<string | Buffer | Uint8Array, K, V> {
   readonly #options: ReplicatedLevelOptions<K, V>;
+  readonly #deferredWrites: DeferredWrites = new DeferredWrites();
   #member: LevelMember | undefined;
   /** Whether `#member` runs, and this instance has to close it. */
   #ownsMember = false;
@@ -129,7 +134,7 @@ export class ReplicatedLevel<K = string, V = string> extends AbstractLevel<strin
       { ...Object.fromEntries(others), keyEncoding, valueEncoding },
     );
     this.#options = { ...options };
-    if (options.exclusive) abortDeferredCalls(this);
+    if (options.exclusive) abortDeferredCalls(this, this.#deferredWrites);
     // `_close` is not called for a database that is closed before it begins to open.
     const resource = { close: () => this.#closeMember().then(() => store.close()) } as AbstractResource;
     this.attachResource(resource);
@@ -281,6 +286,7 @@ export class ReplicatedLevel<K = string, V = string> extends AbstractLevel<strin
 
   async #becomeActive(member: LevelMember, lock: ExclusiveLock): Promise<void> {
     queueMicrotask(() => this.emit('standby'));
+    const warning = this.#deferredWrites.watch(member.node.internals());
     try {
       if (this.#pendingCloses > 0) this.#cancelStandby();
       let leadership = await lock.acquire();
@@ -290,6 +296,8 @@ export class ReplicatedLevel<K = string, V = string> extends AbstractLevel<strin
     } catch (error) {
       await this.#closeMember();
       throw error;
+    } finally {
+      warning.cancel();
     }
   }
 

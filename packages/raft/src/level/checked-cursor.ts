@@ -14,6 +14,13 @@ export interface ByteRange {
   readonly highWaterMarkBytes?: number | undefined;
 }
 
+/** Half-open. */
+export type Bounds = readonly [start: Uint8Array, end: Uint8Array | undefined];
+
+export function boundsOf({ gt, gte, lt, lte }: ByteRange): Bounds {
+  return [gte ?? (gt === undefined ? EMPTY : successor(gt)), lte === undefined ? lt : successor(lte)];
+}
+
 export type ByteEntry = [key: Uint8Array, value: Uint8Array];
 
 /** Reads a range of one state of the store, and requires exactly the records that the checksums of that state list. */
@@ -33,10 +40,9 @@ export class CheckedCursor {
 
   /** No write may be in progress. */
   constructor(store: ByteStore, view: ChecksumView, range: ByteRange, rethrow: (error: unknown) => never) {
-    const { gt, gte, lt, lte, highWaterMarkBytes } = range;
+    const { highWaterMarkBytes } = range;
     this.#view = view;
-    this.#start = gte ?? (gt === undefined ? EMPTY : successor(gt));
-    this.#end = lte === undefined ? lt : successor(lte);
+    [this.#start, this.#end] = boundsOf(range);
     this.#reverse = Boolean(range.reverse);
     this.#rethrow = rethrow;
     this.#expected = view(this.#reverse ? this.#end : this.#start, this.#reverse);

@@ -8,6 +8,7 @@ import { ExclusiveLock } from './exclusive-lock.js';
 import { LevelSession } from './level-session.js';
 import { type ChangeListener, LevelStateMachine } from './level-state-machine.js';
 import type { ByteStore, LevelStore } from './store-layout.js';
+import { warnWithoutQuorum } from './wait-warnings.js';
 
 export interface RaftLevelOptions<K, V> extends Omit<DiskRaftNodeOptions<boolean>, 'stateMachine'> {
   /**
@@ -111,8 +112,10 @@ async function start<K, V>(
   node.propose = () => Promise.reject(new TypeError('a replicated database takes no commands: use put, del or batch'));
   const lock = exclusive ? new ExclusiveLock(node) : undefined;
   const { driver } = node.internals();
+  const quorumCheck = warnWithoutQuorum(node.internals());
   // Rejects when the member stops. A handler on `node.closed` would keep a failure from ending the process.
   driver.applied.reached(Number.MAX_SAFE_INTEGER).catch((error: unknown) => {
+    quorumCheck.cancel();
     session?.fail(error);
     lock?.stop(error);
   });

@@ -4,9 +4,10 @@ import type { NodeInternals } from '../node/node-parts.js';
 import type { CallOptions } from '../node/options.js';
 import type { RaftNode } from '../node/raft-node.js';
 import type { Term } from '../types.js';
-import { type ByteRange, CheckedCursor } from './checked-cursor.js';
+import { type ByteRange, boundsOf, CheckedCursor } from './checked-cursor.js';
 import type { CheckedStore } from './checked-store.js';
-import { type CallLimits, LimitedCall } from './limited-call.js';
+import { type CallLimits, DEFAULT_TIMEOUT_MS, LimitedCall } from './limited-call.js';
+import { type EarlierChange, keysOfSmallClear } from './small-clear.js';
 import { CHUNK_ENTRIES } from './store-layout.js';
 import { encodeWrite } from './write.js';
 import { type Barrier, WriteQueue } from './write-queue.js';
@@ -34,7 +35,10 @@ export class LevelSession {
     this.#node = node;
     this.#internals = node.internals();
     this.#store = store;
-    this.#limits = { clock: this.#internals.ports.clock, timeoutMs: this.#internals.options.timeoutMs ?? 10_000 };
+    this.#limits = {
+      clock: this.#internals.ports.clock,
+      timeoutMs: this.#internals.options.timeoutMs ?? DEFAULT_TIMEOUT_MS,
+    };
     this.writes = new WriteQueue(this.#internals, this.#limits, term);
     // Until the member has caught up once, its store may be empty or very old.
     node.ready.then(
@@ -69,31 +73,29 @@ export class LevelSession {
   /**
    * Deletes the keys of one state in batches, as LevelDB's `clear` does, so that no command or event has an unlimited
    * size. It runs after earlier writes and before later ones. Each batch has its own timeout.
+   *
+   * A clear of one batch becomes an ordinary write in its place in the queue. Others wait until they are first.
    */
   async clear(options: ByteRange & CallOptions & { readonly limit: number }): Promise<void> {
-    const { signal, limit } = options;
-    const first = new Deferred<void>();
-    const barrier: Barrier = { onFirst: first.resolve };
-    const open: Query<CheckedCursor> = (store) => store.cursor({ ...options, values: false });
-    let cursor: CheckedCursor | undefined;
+    const { signal } = options;
+    const limit = options.limit < 0 ? Number.POSITIVE_INFINITY : options.limit;
+    const [near, first] = [new Deferred<readonly EarlierChange[]>(), new Deferred<void>()];
+    const barrier: Barrier = { clears: boundsOf(options), onNear: near.resolve, onFirst: first.resolve };
     this.writes.addBarrier(barrier);
     try {
-      cursor = await this.#limit<CheckedCursor>(
-        () => first.promise.then(() => this.#query(open, signal, false)),
-        signal,
-      );
-      for (let remaining = limit < 0 ? Number.POSITIVE_INFINITY : limit; remaining > 0; ) {
-        const entries = await cursor.nextv(Math.min(remaining, CHUNK_ENTRIES));
-        this.#limits.clearedMs = this.#limits.clock.monotonic();
-        if (entries.length === 0) return;
-        const changes = entries.map(([key]) => ({ key, value: undefined }));
-        this.#check();
-        await this.writes.add(encodeWrite({ requirements: [], changes }), signal, true).catch(ignoreUnknownResult);
-        remaining -= entries.length;
-      }
+      const { keys, isFirst } = await this.#limit(async () => {
+        // After this, the store has what other members had written before the call, so local reads are enough.
+        await this.#query(async () => {}, signal, false);
+        const earlier = await near.promise;
+        const keys = await this.#query((store) => keysOfSmallClear(store, options, limit, earlier), signal, true);
+        return { keys, isFirst: earlier.length === 0 };
+      }, signal);
+      if (keys?.length === 0 && isFirst) return;
+      this.#check();
+      const written = keys && this.writes.replaceBarrier(barrier, encodeDeletes(keys), signal);
+      await (written?.catch(ignoreUnknownResult) ?? this.#clearInBatches(options, limit, first.promise));
     } finally {
       this.writes.removeBarrier(barrier);
-      await cursor?.close();
     }
   }
 
@@ -107,6 +109,24 @@ export class LevelSession {
   /** Rejects the pending reads. */
   failReads(error: unknown): void {
     for (const read of this.#reads) read.reject(error);
+  }
+
+  async #clearInBatches(options: ByteRange & CallOptions, limit: number, first: Promise<void>): Promise<void> {
+    const { signal } = options;
+    const open: Query<CheckedCursor> = (store) => store.cursor({ ...options, values: false });
+    const cursor = await this.#limit(() => first.then(() => this.#query(open, signal, true)), signal);
+    try {
+      for (let remaining = limit; remaining > 0; ) {
+        const entries = await cursor.nextv(Math.min(remaining, CHUNK_ENTRIES));
+        this.#limits.clearedMs = this.#limits.clock.monotonic();
+        if (entries.length === 0) return;
+        this.#check();
+        await this.writes.add(encodeDeletes(entries.map(([key]) => key)), signal, true).catch(ignoreUnknownResult);
+        remaining -= entries.length;
+      }
+    } finally {
+      await cursor.close();
+    }
   }
 
   #check(): void {
@@ -135,6 +155,10 @@ export class LevelSession {
     );
     return call.promise;
   }
+}
+
+function encodeDeletes(keys: readonly Uint8Array[]): Uint8Array {
+  return encodeWrite({ requirements: [], changes: keys.map((key) => ({ key, value: undefined })) });
 }
 
 /** For a write without conditions, which has only one possible result once it is applied. */

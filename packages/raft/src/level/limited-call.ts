@@ -2,6 +2,8 @@ import { type Clock, Deferred, type Timer } from '@kontiki/std';
 import { RaftError } from '../errors.js';
 import { onAbort } from '../node/on-abort.js';
 
+export const DEFAULT_TIMEOUT_MS = 10_000;
+
 export interface CallLimits {
   readonly clock: Clock;
   readonly timeoutMs: number;

@@ -1,4 +1,7 @@
 import { once } from 'node:events';
+import type { AbstractLevel } from 'abstract-level';
+import fc from 'fast-check';
+import { MemoryLevel } from 'memory-level';
 import { beforeEach, expect, it } from 'vitest';
 import type { ReplicatedLevel } from '../../src/abstract-level/index.js';
 import { outcomeOf, SimulatedCluster } from './simulated-cluster.js';
@@ -65,6 +68,59 @@ it('completes many concurrent clears, also of empty ranges', async () => {
   await cluster.wait(db.sublevel('19').put('a', '1'));
   cluster.delaysOf = () => [100];
   await cluster.wait(Promise.all(Array.from({ length: 20 }, (_, i) => db.sublevel(`${i}`).clear())), 20_000);
+  expect(await cluster.wait(db.keys().all())).toEqual([]);
+});
+
+it.each([{}, { limit: 5 }])('sends small clears together with the writes around them: %o', async (options) => {
+  const [, db] = await cluster.start();
+  let roundTrips = 0;
+  cluster.delaysOf = ({ type }) => {
+    if (type === 'propose') roundTrips++;
+    return [20];
+  };
+  const sessions = Array.from({ length: 200 }, (_, i) => db.sublevel(`${i}`));
+  const calls = sessions.flatMap((each) => [each.put('user', 'ann'), each.clear(options)]);
+  await cluster.wait(Promise.all([...calls, db.put('other', '1')]));
+  expect(await cluster.wait(db.keys().all())).toEqual(['other']);
+  expect(roundTrips).toBeLessThan(sessions.length / 10);
+});
+
+it('gives clears and writes that are not awaited the effect that they have one after another', async () => {
+  const [, db] = await cluster.start();
+  // biome-ignore lint/suspicious/noExplicitAny: the type that modules such as Quadstore ask for
+  const backend: AbstractLevel<any, any, any> = db;
+  const model = new MemoryLevel();
+  const key = fc.constantFrom(...'abcdef');
+  const range = fc.record({ gt: key, lte: key, limit: fc.nat(3), reverse: fc.boolean() }, { requiredKeys: [] });
+  const kind = fc.constantFrom('put', 'put', 'put', 'del', 'unmet', 'clear', 'clear', 'read', 'pause');
+  const steps = fc.array(fc.record({ kind, key, range }), { maxLength: 30, size: 'max' });
+  await fc.assert(
+    fc.asyncProperty(steps, async (drawn) => {
+      const calls: Promise<unknown>[] = [backend.clear()];
+      await model.clear();
+      for (const { kind, key, range } of drawn) {
+        if (kind === 'pause') await cluster.advance(40);
+        else if (kind === 'read') calls.push(db.get(key));
+        else if (kind === 'unmet') calls.push(db.batchIf([{ key, value: 'no' }], [{ type: 'put', key, value: '' }]));
+        else {
+          const call = (level: Pick<MemoryLevel, 'put' | 'del' | 'clear'>): Promise<void> =>
+            kind === 'put' ? level.put(key, '') : kind === 'del' ? level.del(key) : level.clear({ ...range });
+          calls.push(call(db));
+          await call(model);
+        }
+      }
+      await cluster.wait(Promise.all(calls));
+      expect(await cluster.wait(db.keys().all())).toEqual(await model.keys().all());
+    }),
+    { numRuns: 200 },
+  );
+});
+
+it('completes more concurrent clears than writes may wait', async () => {
+  const [, db] = await cluster.start({ maxWaitingProposals: 2 });
+  const keys = [...'abcdefgh'];
+  await cluster.wait(db.batch(keys.map((key) => ({ type: 'put', key, value: '' }))));
+  await cluster.wait(Promise.all(keys.map((key) => db.clear({ gte: key, lte: key }))));
   expect(await cluster.wait(db.keys().all())).toEqual([]);
 });
 

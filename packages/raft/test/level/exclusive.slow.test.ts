@@ -1,4 +1,5 @@
 import { once } from 'node:events';
+import type { Logger } from '@kontiki/std';
 import { beforeEach, expect, it, vi } from 'vitest';
 import type { ReplicatedLevel } from '../../src/abstract-level/index.js';
 import { startRaftLevel } from '../../src/level/index.js';
@@ -126,4 +127,40 @@ it('rejects the option where it would have no effect, or is not a boolean', asyn
   await expect(startRaftLevel({ ...cluster.optionsOf(1n), ...EXCLUSIVE })).rejects.toThrow('use ReplicatedLevel');
   const db = cluster.create(1n, { exclusive: 'false' as never });
   await expect(db.open()).rejects.toMatchObject({ cause: { code: 'INVALID_OPTIONS' } });
+});
+
+function loggerInto(warnings: string[]): Logger {
+  return { debug() {}, info() {}, error() {}, warn: (message) => void warnings.push(message) };
+}
+
+it('warns of writes that wait on a standby past their timeout, unless a signal has ended them', async () => {
+  const warnings: string[] = [];
+  const [active, standby] = await cluster.start({ ...EXCLUSIVE, timeoutMs: 3000, logger: loggerInto(warnings) });
+  const abort = new AbortController();
+  const ended = outcomeOf(standby.put('a', 'old', { signal: abort.signal } as object));
+  await cluster.advance(2000);
+  abort.abort('aborted');
+  await cluster.wait(active.put('a', 'new'));
+  const waiting = ['b', 'c'].map((key) => standby.sublevel('s').put(key, 'late'));
+  await cluster.advance(2000);
+  expect([await ended, warnings]).toEqual(['aborted', []]);
+  await cluster.advance(10_000);
+  expect(warnings).toEqual([expect.stringContaining('may then overwrite newer values')]);
+  await transfer(active, standby);
+  await cluster.wait(Promise.all(waiting));
+  expect(await standby.values().all()).toEqual(['late', 'late', 'new']);
+});
+
+it('warns once in each period without a quorum', async () => {
+  const warnings: string[] = [];
+  cluster.create(1n, { ...EXCLUSIVE, logger: loggerInto(warnings) });
+  const count = async (): Promise<number> => {
+    await cluster.advance(30_000);
+    return warnings.filter((each) => each.includes('finds no quorum')).length;
+  };
+  expect(await count()).toBe(1);
+  for (const id of [2n, 3n]) cluster.create(id, EXCLUSIVE);
+  expect(await count()).toBe(1);
+  cluster.isolated.add(1n);
+  expect(await count()).toBe(2);
 });
