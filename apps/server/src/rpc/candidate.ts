@@ -22,6 +22,8 @@ export class Candidate {
   readonly key: Uint8Array;
   readonly #calls: DelegatedCalls;
   readonly #candidates: Candidates;
+  /** Set if this call has created the key. */
+  #ownRevision: number | undefined;
 
   private constructor(
     calls: DelegatedCalls,
@@ -56,6 +58,8 @@ export class Candidate {
       const before = own?.kvs[0];
       if (before === undefined || this.#candidates.includes(before)) {
         const createRevision = succeeded ? header!.revision : before!.createRevision;
+        if (succeeded) this.#ownRevision = createRevision;
+        else if (this.#calls.abandonedKeys.isActive && !(await this.#rewrite(createRevision))) continue;
         return { createRevision, before, place: this.#candidates.placeIn(header!, newest!, { key, createRevision }) };
       }
       // The key exists but is not a candidate, so other clients would ignore it. It is deleted, then created again.
@@ -80,9 +84,26 @@ export class Candidate {
         await this.#waitForDeletion([this.key, ahead], header.revision + 1);
       }
     } catch (error) {
-      await deleteKey(this.#calls.detached, this.key, createRevision).catch(() => {});
+      const { key, lease } = this;
+      await deleteKey(this.#calls.detached, key, createRevision).catch((failure: unknown) =>
+        this.#calls.abandonedKeys.delete({ key, lease, ownRevision: this.#ownRevision }, failure),
+      );
       throw error;
     }
+  }
+
+  /**
+   * Gives an existing key a new version. The call that has created it may still wait, on any member, with a token that
+   * is outdated. Its failure must not delete the key with which this call gets the lock.
+   * @returns false if the key is gone
+   */
+  async #rewrite(createRevision: number): Promise<boolean> {
+    const { key } = this;
+    const { succeeded } = await this.#calls.ask(txn, {
+      compare: [createdAt(key, createRevision)],
+      success: [{ request: { $case: 'requestPut', value: { key, ignoreValue: true, ignoreLease: true } } }],
+    });
+    return succeeded;
   }
 
   /** Resolves when one of the keys is deleted, or if the history has been compacted. */

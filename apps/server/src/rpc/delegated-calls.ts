@@ -10,6 +10,7 @@ import {
 } from '@kontiki/proto';
 import { LargeResponse } from '../reads/large-response.js';
 import type { LongEvents } from '../reads/long-events.js';
+import type { AbandonedKeys } from './abandoned-keys.js';
 import { type CallMetadata, InProcessStreamCall, InProcessUnaryCall, type Outcome } from './in-process-call.js';
 import type { Call } from './service.js';
 
@@ -21,6 +22,7 @@ export interface Services {
   /** Not available before the server is created. */
   methods(): Methods;
   readonly longEvents: LongEvents;
+  readonly abandonedKeys: AbandonedKeys;
 }
 
 const { GrpcCode } = errors;
@@ -55,6 +57,10 @@ export class DelegatedCalls {
   /** The same calls, but not cancelled when the caller disconnects. For cleaning up. */
   get detached(): DelegatedCalls {
     return new DelegatedCalls(this.#services, this.#caller, { outlive: true });
+  }
+
+  get abandonedKeys(): AbandonedKeys {
+    return this.#services.abandonedKeys;
   }
 
   /** @throws RpcError */

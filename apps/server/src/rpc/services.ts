@@ -12,6 +12,7 @@ import type { ServerMetrics } from '../observability/server-metrics.js';
 import { LongEvents } from '../reads/long-events.js';
 import type { PlanSender } from '../reads/plan-sender.js';
 import type { RangeScheduler } from '../reads/range-scheduler.js';
+import { AbandonedKeys } from './abandoned-keys.js';
 import { authService } from './auth.js';
 import { CandidateTurns } from './candidate-turns.js';
 import { clusterService } from './cluster.js';
@@ -65,7 +66,7 @@ export function createServices(
   };
   followTrouble();
   member.trouble.onChange(followTrouble);
-  const delegated = { methods, longEvents: new LongEvents() };
+  const delegated = { methods, longEvents: new LongEvents(), abandonedKeys: new AbandonedKeys(member, logger) };
   const turns = new CandidateTurns(clock, () => member.memory?.poll().pauseMs ?? 0);
   const limits = clientLimitsOf(options);
   const pausesForDefrag = options.featureGates.get('StopGRPCServiceOnDefrag') === true;
