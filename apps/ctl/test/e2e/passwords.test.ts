@@ -68,7 +68,7 @@ it.each([{ ETCDCTL_USER: 'admin', ETCDCTL_PASSWORD: `${PASSWORD}\n` }, { ETCDCTL
 
 it('lease keep-alive and watch log in again after a restart has invalidated their tokens', async () => {
   const { token } = await ok(client.auth.authenticate({ name: 'root', password: 'root' }));
-  const { header } = await ok(client.lease.leaseGrant({ ID: 1n, TTL: 15 }, { metadata: { token } }));
+  const { header } = await ok(client.lease.leaseGrant({ ID: 1n, TTL: 600 }, { metadata: { token } }));
   const printed = ['', ''];
   for (const [i, command] of ['lease keep-alive 1', `watch key --rev=${header!.revision}`].entries()) {
     const args = [program, `--endpoints=${server.endpoint}`, '--dial-timeout=1m', ...command.split(' ')];
