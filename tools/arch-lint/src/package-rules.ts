@@ -174,6 +174,7 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
     ioAllowed: [
       'main.ts',
       'process-host.ts',
+      'process-tree.ts',
       'child-program.ts',
       'inherited-descriptors.ts',
       'log.ts',

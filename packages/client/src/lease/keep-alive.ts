@@ -1,7 +1,8 @@
 import type { rpc } from '@kontiki/proto';
+import type { CallExecutor } from '../call-executor.js';
 import type { LeaseId } from '../ids.js';
-import type { Namespace } from '../kv/namespace.js';
 import { Lease } from './lease.js';
+import type { LeaseStream } from './stream.js';
 
 export interface KeepAliveOptions {
   /** Must not throw. */
@@ -18,7 +19,7 @@ export interface KeepAliveOptions {
  * @throws EtcdError `LEASE_LOST` if there is no such lease, or the reason why the first renewal is refused
  */
 export function keepAlive(
-  { connection: { calls, leases } }: Namespace,
+  { calls, leases }: { readonly calls: CallExecutor; readonly leases: LeaseStream },
   leaseId: bigint,
   { onRenewal, marginMs = 0 }: KeepAliveOptions,
 ): Promise<Lease> {

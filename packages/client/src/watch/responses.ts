@@ -1,8 +1,8 @@
 import { type kv, rpc } from '@kontiki/proto';
+import type { CallExecutor } from '../call-executor.js';
 import type { EtcdError } from '../errors.js';
-import type { Namespace } from '../kv/namespace.js';
 import { Fifo } from './fifo.js';
-import type { WatchConsumer } from './stream.js';
+import type { WatchConsumer, WatchStream } from './stream.js';
 
 /** With so many unread bytes, the watch is paused on the server until all are read. */
 const MAX_UNREAD_BYTES = 8 * 2 ** 20;
@@ -21,7 +21,7 @@ export interface WatchEnd {
  * @throws the error of `onResponse`
  */
 export async function watchResponses(
-  { connection: { calls, watches } }: Namespace,
+  { calls, watches }: { readonly calls: CallExecutor; readonly watches: WatchStream },
   request: Pick<rpc.WatchCreateRequest, 'key' | 'rangeEnd' | 'startRevision' | 'prevKv' | 'progressNotify'>,
   onResponse: (response: rpc.WatchResponse) => Promise<void>,
 ): Promise<WatchEnd> {

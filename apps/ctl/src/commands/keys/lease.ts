@@ -76,7 +76,7 @@ export const keepAlive: Run = async (invocation) => {
         unprintable.abort(error);
       }
     };
-    const lease = await keepLeaseAlive(session.client, id, { onRenewal }).catch((error: unknown) => {
+    const lease = await keepLeaseAlive(session.client.connection, id, { onRenewal }).catch((error: unknown) => {
       if (isEtcdError(error, 'LEASE_LOST')) return undefined;
       return exitWith(ExitCode.BadConnection)(session.failure(error, methods.leaseKeepAlive.path));
     });

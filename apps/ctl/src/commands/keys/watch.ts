@@ -73,7 +73,7 @@ async function follow(
   host: Host,
 ): Promise<void> {
   const show = (response: rpc.WatchResponse): Promise<void> => showResponse(response, what, print, host);
-  const { error, response } = await watchResponses(session.client, request, show);
+  const { error, response } = await watchResponses(session.client.connection, request, show);
   const failure = session.failure(error, rpc.WatchDefinition.methods.watch.path);
   if (response !== undefined) {
     // The response only says that the old token is invalid.

@@ -40,7 +40,7 @@ export async function whileHolding(
     return exitWith()(error instanceof CallError ? error : session.failure(error, txn.path));
   };
   const { ID } = await session.call(leaseGrant, { TTL: ttlSeconds }, { signal: interrupted }).catch(fail);
-  const lease = await unlessAborted(keepAlive(client, ID, { marginMs }), interrupted).catch(fail);
+  const lease = await unlessAborted(keepAlive(client.connection, ID, { marginMs }), interrupted).catch(fail);
   const lost = lease.signal;
   const warn = (): void => log.warn('the lease is lost', { error: (lost.reason as Error).message });
   lost.addEventListener('abort', warn);
