@@ -61,7 +61,8 @@ it('an endpoint that starts late is found without waiting for the next attempt',
   });
   closing.push(() => gateway.close());
   const port = await portOf(gateway.server);
-  expect(await ask(port)).toBe('');
+  // It sends nothing, because a connection that is closed with unread data is reset.
+  expect(await connect(port, '127.0.0.1').toArray()).toEqual([]);
   await portOf(server, serverPort);
   expect(await ask(port)).toBe('late');
 });

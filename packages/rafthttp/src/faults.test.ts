@@ -54,9 +54,11 @@ it('detects a peer that is silent, and reconnects when it returns', async () => 
   toOne.frozen = true;
   toTwo.frozen = true;
   await until(() => one.transport.activeSince(2n) === undefined && two.transport.activeSince(1n) === undefined);
-  // Messages sent now are lost, which is reported.
-  one.transport.send([heartbeat(1)]);
-  await until(() => one.unreachable.length > 0);
+  // Messages sent now are lost, which is reported once the outgoing stream has ended too.
+  await until(() => {
+    one.transport.send([heartbeat(1)]);
+    return one.unreachable.length > 0;
+  });
   toOne.frozen = false;
   toTwo.frozen = false;
   // Bytes that are still in transit are lost.

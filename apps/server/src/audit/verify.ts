@@ -65,6 +65,9 @@ async function* linesOf(path: string): AsyncGenerator<string> {
     }
   } catch (cause) {
     throw new Error(`cannot read ${path}: ${(cause as Error).message}`, { cause });
+  } finally {
+    // On Windows, an open file can keep its directory from being removed.
+    if (!file.closed) await new Promise<void>((resolve) => file.destroy().once('close', resolve));
   }
   if (rest !== '') yield rest;
 }

@@ -167,6 +167,7 @@ export class World {
       ...nodeOfflineHost,
       fileSystem,
       removeAll: async () => undefined,
+      resolvePath: (path: string) => path,
       realPath: async (path: string) => path,
       leadsElsewhere: async () => false,
       adoptOwner: async () => undefined,
