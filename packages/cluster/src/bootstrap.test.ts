@@ -21,7 +21,7 @@ function options(changes: Partial<InitialMembersOptions> = {}): InitialMembersOp
     sha1,
     logger: noopLogger,
     membersOf: () => Promise.reject(new Error('connection refused')),
-    clusterVersionOf: async () => '3.7.0',
+    versionsOf: async () => ({ server: '3.7.0', cluster: '3.7.0' }),
     isDowngrading: async () => false,
     resolve: (urls) => Promise.resolve(urls),
     ...changes,
@@ -45,6 +45,13 @@ describe('a new cluster', () => {
         [ids[2], 'c'],
       ]);
     }
+  });
+
+  it('is not founded together with etcd 3.4', async () => {
+    const { clusterId } = await resolveInitialMembers(options());
+    const membersOf = async () => ({ clusterId, members: [known(1), known(2), known(3)] });
+    const versionsOf = async () => ({ server: '3.4.23', cluster: '3.0.0' });
+    await expect(resolveInitialMembers(options({ membersOf, versionsOf }))).rejects.toThrow('by snapshot');
   });
 
   it('may have started without this member', async () => {
@@ -137,11 +144,29 @@ describe('a running cluster', () => {
 
   it('must have a supported version', async () => {
     const at = (version: string, isDowngrading = false): ReturnType<typeof resolveInitialMembers> =>
-      join({ clusterVersionOf: async () => version, isDowngrading: async () => isDowngrading });
+      join({
+        versionsOf: async () => ({ server: version, cluster: version }),
+        isDowngrading: async () => isDowngrading,
+      });
     await expect(at('3.6.0')).resolves.toMatchObject({ memberId: 501n });
     await expect(at('3.8.0')).rejects.toThrow('incompatible with current running cluster');
     await expect(at('3.8.0', true)).resolves.toMatchObject({ memberId: 501n });
     await expect(at('3.6.0', true)).rejects.toThrow('incompatible with current running cluster');
+  });
+
+  it.each([
+    ['3.4.23', '3.4.0'],
+    ['3.3.25', '3.0.0'],
+    ['3.4.23', 'not_decided'],
+    ['3.5.21', '3.4.0'],
+  ])('is not joined at server version %s and cluster version %s', async (server, cluster) => {
+    await expect(join({ versionsOf: async () => ({ server, cluster }) })).rejects.toThrow(
+      /member remove 1f5.*by snapshot/,
+    );
+  });
+
+  it.each(['3.0.0', '3.5.0'])('of etcd 3.5 is joined at cluster version %s', async (cluster) => {
+    await expect(join({ versionsOf: async () => ({ server: '3.5.0', cluster }) })).resolves.toBeDefined();
   });
 
   it('must respond, and match the flags', async () => {

@@ -1,5 +1,5 @@
 import { type Clock, type Logger, pause } from '@kontiki/std';
-import { incompatibilityOf } from './compatibility.js';
+import { findUnsupportedVersion, incompatibilityOf, type PeerVersions } from './compatibility.js';
 import { type InitialCluster, localNameProblem, parseInitialCluster } from './initial-cluster.js';
 import { clusterId, hexId, memberId, type Sha1 } from './member-id.js';
 
@@ -41,8 +41,8 @@ export interface InitialMembersOptions {
   readonly logger: Logger;
   /** Requests the membership from a member. Rejects if it does not respond. */
   membersOf(peerUrls: readonly string[]): Promise<RunningCluster>;
-  /** Requests the cluster version from a member. Rejects if it does not respond. */
-  clusterVersionOf(peerUrls: readonly string[]): Promise<string>;
+  /** Requests the versions from a member. Rejects if it does not respond. */
+  versionsOf(peerUrls: readonly string[]): Promise<PeerVersions>;
   /** Requests from a member whether a downgrade is enabled. Rejects if it does not respond. */
   isDowngrading(peerUrls: readonly string[]): Promise<boolean>;
   /** Replaces host names in URLs by IP addresses. A URL whose host cannot be resolved is returned unchanged. */
@@ -60,7 +60,7 @@ export interface Rejoin {
 }
 
 /** What it takes to join a running cluster. */
-export type JoinPorts = Pick<InitialMembersOptions, 'logger' | 'membersOf' | 'clusterVersionOf' | 'isDowngrading'>;
+export type JoinPorts = Pick<InitialMembersOptions, 'logger' | 'membersOf' | 'versionsOf' | 'isDowngrading'>;
 
 /** The cluster cannot be bootstrapped or joined with the given flags. */
 export class ClusterBootstrapError extends Error {
@@ -164,6 +164,7 @@ async function bootstrapNewCluster(cluster: InitialCluster, options: InitialMemb
         'To replace that cluster, stop its members, or set another --initial-cluster-token',
     );
   }
+  if (isInitial) await requestVersions(self.id, others, options);
   return newCluster;
 }
 
@@ -201,18 +202,35 @@ async function joinCluster(cluster: InitialCluster, options: InitialMembersOptio
 async function join(self: KnownMember, running: RunningCluster, options: JoinPorts): Promise<InitialMembers> {
   if (wasStarted(self)) throw alreadyBootstrapped(self.id);
   const known = running.members.filter(({ id }) => id !== self.id);
-  await checkCompatible(known, options);
+  await checkCompatible(self.id, known, options);
   return { memberId: self.id, clusterId: running.clusterId, members: [], known };
 }
 
+/**
+ * The versions of the members that respond. The others may be down.
+ * @throws ClusterBootstrapError if this member would crash the cluster
+ */
+async function requestVersions(
+  selfId: bigint,
+  others: readonly (readonly string[])[],
+  { versionsOf }: JoinPorts,
+): Promise<readonly PeerVersions[]> {
+  const responses = await Promise.allSettled(others.map((urls) => versionsOf(urls)));
+  const versions = responses.flatMap((response) => (response.status === 'fulfilled' ? [response.value] : []));
+  const unsupported = findUnsupportedVersion(versions);
+  if (unsupported === undefined) return versions;
+  throw new ClusterBootstrapError(
+    `incompatible with current running cluster: it runs etcd ${unsupported}, and members older than 3.5 would crash if ` +
+      `this one joined. Remove this member with "etcdctl member remove ${hexId(selfId)}". Then move the data by snapshot ` +
+      '("By snapshot" in docs/guides/move-in-from-etcd.md), or upgrade all members to etcd 3.5 first',
+  );
+}
+
 /** @throws ClusterBootstrapError if the cluster does not support the version of this server */
-async function checkCompatible(
-  others: readonly KnownMember[],
-  { clusterVersionOf, isDowngrading, logger }: JoinPorts,
-): Promise<void> {
-  // One response is enough, because the other members may be down.
-  const responses = await Promise.allSettled(others.map(({ peerUrls }) => clusterVersionOf(peerUrls)));
-  const clusterVersions = responses.flatMap((response) => (response.status === 'fulfilled' ? [response.value] : []));
+async function checkCompatible(selfId: bigint, others: readonly KnownMember[], ports: JoinPorts): Promise<void> {
+  const { isDowngrading, logger } = ports;
+  const urls = others.map(({ peerUrls }) => peerUrls);
+  const clusterVersions = (await requestVersions(selfId, urls, ports)).map(({ cluster }) => cluster);
   const problems = {
     normal: incompatibilityOf({ clusterVersions, isDowngrading: false }),
     downgrading: incompatibilityOf({ clusterVersions, isDowngrading: true }),

@@ -30,3 +30,22 @@ export function incompatibilityOf(
   }
   return undefined;
 }
+
+/** Older members of etcd crash on the entry with which a member publishes its name, also at every later start. */
+export const MIN_PEER_VERSION = '3.5.0';
+
+/** What a member reports about itself and its cluster. */
+export interface PeerVersions {
+  readonly server: string;
+  readonly cluster: string;
+}
+
+/** Finds a version that shows a member older than {@link MIN_PEER_VERSION}, also one that has not responded. */
+export function findUnsupportedVersion(peers: readonly PeerVersions[]): string | undefined {
+  const oldest = parseMinorVersion(MIN_PEER_VERSION)!;
+  // A new cluster of any release is at 3.0.0 until all its members have started.
+  const clusters = peers.map(({ cluster }) => cluster).filter((cluster) => cluster !== '3.0.0');
+  return [...peers.map(({ server }) => server), ...clusters].find(
+    (text) => compareMinorVersions(parseMinorVersion(text) ?? oldest, oldest) < 0,
+  );
+}

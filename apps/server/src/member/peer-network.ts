@@ -1,11 +1,10 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { ETCD_VERSION, hexId } from '@kontiki/cluster';
+import { ETCD_VERSION, hexId, MIN_PEER_VERSION } from '@kontiki/cluster';
 import type { ServerLogger } from '@kontiki/daemon/log';
 import { type Dialer, PeerTransport } from '@kontiki/rafthttp';
 import { systemClock, systemRandom } from '@kontiki/std/node';
 import type { ServerOptions } from '../config/options.js';
 import type { Parts } from '../member-parts.js';
-import { MIN_CLUSTER_VERSION } from '../membership/cluster-version-monitor.js';
 import { countKeys } from '../observability/key-count.js';
 import { RefusedPeers } from '../observability/refused-peers.js';
 import type { ServerMetrics } from '../observability/server-metrics.js';
@@ -56,7 +55,7 @@ export class PeerNetwork {
     const transport = new PeerTransport({
       ...options,
       serverVersion: ETCD_VERSION,
-      minClusterVersion: MIN_CLUSTER_VERSION,
+      minClusterVersion: MIN_PEER_VERSION,
       clock: systemClock,
       random: systemRandom,
       logger: this.#logger.named('peers'),

@@ -176,7 +176,7 @@ async function findInitialMembers(
   const ports: JoinPorts = {
     logger: world.logger('cluster/founding'),
     membersOf: (urls) => remote.members(urls, ASK_MEMBERS_MS),
-    clusterVersionOf: async (urls) => (await remote.version(urls, ASK_MEMBERS_MS)).cluster,
+    versionsOf: (urls) => remote.version(urls, ASK_MEMBERS_MS),
     isDowngrading: (urls) => remote.isDowngrading(urls, ASK_MEMBERS_MS),
   };
   if (rejoin !== undefined) return rejoinCluster(rejoin, ports, world.clock);

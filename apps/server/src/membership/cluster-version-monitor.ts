@@ -11,7 +11,7 @@ import { PeriodicLeaderTask } from '../consensus/periodic-leader-task.js';
 import { isOneMinorBelow } from './downgrades.js';
 
 /** Cluster version until all members have reported theirs. Members of every version support it. */
-export const MIN_CLUSTER_VERSION = '3.0.0';
+const MIN_CLUSTER_VERSION = '3.0.0';
 
 const EVERY_MS = 4000;
 

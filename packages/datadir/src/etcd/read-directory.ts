@@ -185,7 +185,8 @@ function checkHasTerm(database: EtcdDatabase): void {
   if (index > 0 && term === 0) {
     throw new DataDirError(
       `${database.path} was written by etcd 3.4 or older. Nothing was changed. ` +
-        'Upgrade the cluster to etcd 3.5 first, one minor version at a time',
+        'Upgrade the cluster to etcd 3.5 first, one minor version at a time, or move the data by snapshot ' +
+        '("By snapshot" in docs/guides/move-in-from-etcd.md)',
     );
   }
 }
