@@ -2,8 +2,9 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Client, freePorts, type Reply } from '@kontiki-tools/harness';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { type Member, type MemberOptions, startMember } from '../src/index.js';
+import { SwappableBackend } from '../src/storage/swappable-backend.js';
 
 let folder: string;
 const members: Member[] = [];
@@ -97,6 +98,22 @@ describe('startMember', () => {
     await expect(second.ready).rejects.toThrow(/in use|lock/i);
     await second.stop();
     await put(first, 'still', 'serves');
+  });
+
+  it('releases its directory even if the database fails to close', async () => {
+    const first = await startMember({ name: 'm', dataDir: join(folder, 'm'), unsafeNoFsync: true });
+    await put(first, 'a', '1');
+    const close = vi.spyOn(SwappableBackend.prototype, 'close').mockImplementation(async function (
+      this: SwappableBackend,
+    ) {
+      close.mockRestore();
+      await this.close();
+      throw new Error('no space left on device');
+    });
+    await expect(first.stop()).rejects.toThrow('no space left');
+    const second = await start('m');
+    await second.ready;
+    expect(await get(second, 'a')).toBe('1');
   });
 
   it('gives the log to the program', async () => {

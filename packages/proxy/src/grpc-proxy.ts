@@ -5,6 +5,7 @@ import { loadGrpcJs } from '@kontiki/daemon/grpc-js';
 import { createHttp2Handler, createPageGuard, Http2Server, HttpServer } from '@kontiki/daemon/http';
 import type { ServerLogger } from '@kontiki/daemon/log';
 import { ConnectionLimit, listen } from '@kontiki/daemon/net';
+import { CleanupStack } from '@kontiki/daemon/process';
 import { openProfiles } from '@kontiki/daemon/profiling';
 import { createTlsHandshaker, type TlsOptions, tlsSide, tlsVersions } from '@kontiki/daemon/tls';
 import { GrpcServer } from '@kontiki/grpc';
@@ -39,20 +40,16 @@ export async function startGrpcProxy(
   given: ReadonlySet<string> = new Set(),
 ): Promise<() => Promise<void>> {
   checkFlags(values, given);
-  const stopSteps: (() => unknown)[] = [];
-  const stop = async (): Promise<void> => {
-    for (const step of stopSteps.splice(0).reverse()) await step();
-  };
+  const stopSteps = new CleanupStack();
   try {
     await start(values, logger.named('grpc-proxy'), stopSteps);
-    return stop;
+    return () => stopSteps.run();
   } catch (error) {
-    await stop();
-    throw error;
+    return stopSteps.abort(error);
   }
 }
 
-async function start(values: Values, log: Logger, stopSteps: (() => unknown)[]): Promise<void> {
+async function start(values: Values, log: Logger, stopSteps: CleanupStack): Promise<void> {
   const createEngine = values['grpc-engine'] === 'grpc-js' ? loadGrpcJs({ logger: log }) : undefined;
   const { urls: clientUrls, tls } = listenerOptions(values);
   const metricsUrls = metricsUrlsOf(values);

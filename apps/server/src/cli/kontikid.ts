@@ -1,5 +1,4 @@
 import { existsSync } from 'node:fs';
-import { setTimeout as delay } from 'node:timers/promises';
 import { checkBootstrap, KONTIKI_VERSION } from '@kontiki/cluster';
 import { openLogger, type ServerLogger } from '@kontiki/daemon/log';
 import { errorText, SystemdNotifier, shutDownOnSignal } from '@kontiki/daemon/process';
@@ -8,10 +7,12 @@ import { type ProcessSignals, readSmallFileSync, systemResolver } from '@kontiki
 import { auditCommand } from '../audit/command.js';
 import { MAX_CONFIG_BYTES } from '../config/file.js';
 import { configFileHint } from '../config/ignored-settings.js';
+import type { ServerOptions } from '../config/options.js';
 import { findConfigFile, parseCommandLine } from '../config/parse.js';
 import { availableMemoryBytes } from '../member/process-memory.js';
 import { kontikictlCommand } from '../observability/kontikictl-command.js';
 import { Server } from '../server/server.js';
+import { START_GRACE_MS, Supervisor } from '../server/supervisor.js';
 import { closeDebugger } from './close-debugger.js';
 import { configureHeap } from './heap.js';
 import { welcomeText } from './welcome.js';
@@ -20,8 +21,6 @@ import { leaveWorkingDirectory } from './working-directory.js';
 /** Invalid command line, as in other Unix tools. */
 const EXIT_USAGE = 2;
 const EXIT_FAILED = 1;
-/** How long a signal waits for the end of a start. One that takes longer is cut off, which is as safe as a crash. */
-const START_GRACE_MS = 1000;
 
 /** The command line program. */
 export async function kontikid(signals: ProcessSignals): Promise<void> {
@@ -86,56 +85,39 @@ export async function kontikid(signals: ProcessSignals): Promise<void> {
     return pod.run().catch((error: unknown) => exitWithError('the member has stopped', error));
   }
 
-  const stopping = new AbortController();
-  let server: Server | undefined;
-  const start = async (): Promise<Server | undefined> => {
-    try {
-      server = await Server.start(options, logger, { signal: stopping.signal });
-    } catch (error) {
-      if (error instanceof MemberRemovedError) return removed(error);
-      return exitWithError('cannot start', error);
-    }
-    systemd.started(server);
-    server.failed.catch((error: unknown) => {
-      if (error instanceof MemberRemovedError) {
-        removed(error).catch((failure: unknown) => exitWithError('cannot join the cluster again', failure));
-      } else exitWithError('the member has stopped', error);
-    });
-    return server;
-  };
-  const removed = async (error: MemberRemovedError): Promise<Server | undefined> => {
-    await server?.stop();
-    return error.rejoins ? start() : exitAfterRemoval(logger, error, dataDirectory);
-  };
-
+  const supervisor = new Supervisor((signal) => Server.start(options, logger, { signal }));
   shutDownOnSignal(signals, logger, async () => {
     systemd.stopping();
-    stopping.abort();
-    await Promise.race([starting, delay(START_GRACE_MS)]);
-    if (server === undefined) return;
     logger.named('main').info('closing etcd server');
-    await server.stop();
+    await supervisor.stop(START_GRACE_MS);
     logger.named('main').info('closed etcd server');
   });
-  const starting = start();
-  await starting;
-  if (stopping.signal.aborted) return;
-  leaveWorkingDirectory(parsed.options);
-  if (isOnTerminal) {
-    logger.flushSync();
-    // The terminal may have been closed during the start.
-    process.stderr.on('error', () => {});
-    const [clientUrl = ''] = parsed.options.advertise.clientUrls;
-    process.stderr.write(
-      welcomeText({
-        version: KONTIKI_VERSION,
-        clientUrl,
-        dataDirectory,
-        hasConsole: server?.hasConsole === true,
-        kontikictl: kontikictlCommand(),
-      }),
+  let starts = 0;
+  supervisor
+    .run((server, until) => {
+      systemd.started(server);
+      if (++starts === 1 && !until.aborted) {
+        leaveWorkingDirectory(options);
+        if (isOnTerminal) welcome(options, server, logger);
+      }
+      return server.failed;
+    })
+    .catch((error: unknown) =>
+      error instanceof MemberRemovedError
+        ? exitAfterRemoval(logger, error, dataDirectory)
+        : exitWithError(supervisor.server === undefined ? 'cannot start' : 'the member has stopped', error),
     );
-  }
+}
+
+function welcome({ advertise, member }: ServerOptions, { hasConsole }: Server, logger: ServerLogger): void {
+  logger.flushSync();
+  // The terminal may have been closed during the start.
+  process.stderr.on('error', () => {});
+  const [clientUrl = ''] = advertise.clientUrls;
+  const { dataDirectory } = member;
+  process.stderr.write(
+    welcomeText({ version: KONTIKI_VERSION, clientUrl, dataDirectory, hasConsole, kontikictl: kontikictlCommand() }),
+  );
 }
 
 /** Exits with code 0, so that a supervisor does not restart a member that was removed on purpose. */

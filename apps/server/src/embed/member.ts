@@ -3,7 +3,9 @@ import { checkBootstrap } from '@kontiki/cluster';
 import { openLogger, type ServerLogger } from '@kontiki/daemon/log';
 import { Deferred, noopLogger } from '@kontiki/std';
 import { stayAlive, systemResolver } from '@kontiki/std/node';
+import { type BoundUrls, keepBoundPorts } from '../server/bound-ports.js';
 import { type ListenAddresses, Server } from '../server/server.js';
+import { Supervisor } from '../server/supervisor.js';
 import { EmbeddedLogger } from './embedded-logger.js';
 import { type MemberOptions, MemberOptionsError, parseMemberOptions } from './member-options.js';
 
@@ -22,7 +24,19 @@ export async function startMember(options: MemberOptions): Promise<Member> {
   const logger = openMemberLogger(options, parsed.logging);
   for (const { message, fields } of warnings) logger.named('config').warn(message, fields);
   const listening = new Deferred<ListenAddresses>();
-  const server = Server.start(parsed, logger, { onListening: listening.resolve });
+  let next = parsed;
+  const onListening = (addresses: ListenAddresses, bound: BoundUrls): void => {
+    next = keepBoundPorts(next, bound);
+    listening.resolve(addresses);
+  };
+  const supervisor = new Supervisor((signal) => Server.start(next, logger, { signal, onListening }));
+  const first = new Deferred<RunningServer>();
+  const failed: Promise<void> = supervisor.run((server) => {
+    first.resolve({ failed, stop: () => supervisor.stop() });
+    return server.failed;
+  });
+  failed.catch(first.reject);
+  const server = first.promise;
   try {
     // It may fail before.
     return new Member(await Promise.race([listening.promise, server.then(() => listening.promise)]), server, logger);
@@ -39,6 +53,12 @@ function openMemberLogger(
   return logger === undefined && logOutputs !== undefined
     ? openLogger(logging)
     : new EmbeddedLogger(logger ?? noopLogger);
+}
+
+/** The server of a member, including those that replace it when the member rejoins its cluster. */
+interface RunningServer {
+  readonly failed: Promise<unknown>;
+  stop(): Promise<void>;
 }
 
 /** A member that runs in this process. */
@@ -59,14 +79,14 @@ export class Member {
    * removed from the cluster: like an `error` event, that ends the process if it is not handled.
    */
   readonly stopped: Promise<void>;
-  readonly #server: Promise<Server>;
+  readonly #server: Promise<RunningServer>;
   readonly #logger: ServerLogger;
   readonly #stopDnsLog: () => void;
   readonly #end = new Deferred<void>();
   #stopping: Promise<void> | undefined;
 
   /** @internal Use {@link startMember}. */
-  constructor({ clientUrls, peerUrls }: ListenAddresses, server: Promise<Server>, logger: ServerLogger) {
+  constructor({ clientUrls, peerUrls }: ListenAddresses, server: Promise<RunningServer>, logger: ServerLogger) {
     this.clientUrls = clientUrls;
     this.peerUrls = peerUrls;
     this.endpoints = clientUrls.map((url) => url.replace(/^https?:\/\//, ''));
@@ -76,11 +96,15 @@ export class Member {
     server.catch(this.#stopDnsLog);
     this.stopped = this.#end.promise;
     this.ready = server.then(({ failed }) => {
-      failed.catch((error: unknown) => this.#stop(() => this.#end.reject(error)));
+      // `stopped` has the first error, and `stop` that of the cleanup.
+      failed.catch((error: unknown) => this.#stop(() => this.#end.reject(error))).catch(() => {});
     });
   }
 
-  /** Completes the requests in progress, then closes everything. Resolves when all data is durable. */
+  /**
+   * Completes the requests in progress, then closes everything. Resolves when all data is durable. The ports and the
+   * directory are free even if it rejects.
+   */
   stop(): Promise<void> {
     return this.#stop(() => this.#end.resolve());
   }
@@ -99,7 +123,10 @@ export class Member {
     // A failed start has closed everything; `ready` has its error.
     const server = await this.#server.catch(() => undefined);
     this.#stopDnsLog();
-    await server?.stop();
-    await this.#logger.close();
+    try {
+      await server?.stop();
+    } finally {
+      await this.#logger.close();
+    }
   }
 }

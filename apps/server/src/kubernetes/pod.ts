@@ -7,6 +7,7 @@ import { messageOf } from '@kontiki/std';
 import { systemClock } from '@kontiki/std/node';
 import type { ClusteringOptions, ServerOptions } from '../config/options.js';
 import { type StartedServer, startServer } from '../server/server.js';
+import { START_GRACE_MS, Supervisor } from '../server/supervisor.js';
 import { STAY_REASONS, UNUSED_RESTORE } from './advice.js';
 import { ApiError } from './api-server.js';
 import { decideLeaving, isNeededForQuorum, type PeerFacts, type StayReason } from './decide-leaving.js';
@@ -20,14 +21,12 @@ const INTERVAL_MS = 500;
 /** Times since the signal. The chart gives a pod 300 s. */
 const OVERDUE_MS = 180_000;
 const LAST_MS = 285_000;
-/** How long a stop waits for the end of a start. */
-const START_GRACE_MS = 1000;
 
 /** `kontikid --statefulset`: runs the member of a pod whenever the pod has one, and otherwise waits for one. */
 export class Pod {
   readonly #around: Surroundings;
   readonly #stopping = new AbortController();
-  #starting: Promise<StartedServer> | undefined;
+  #supervisor: Supervisor<StartedServer> | undefined;
   #member: RunningMember | undefined;
   #isLeaving = false;
 
@@ -57,7 +56,7 @@ export class Pod {
           if (!(error instanceof MemberRemovedError || error instanceof ClusterBootstrapError)) throw error;
           log.warn(error.message);
           if (error instanceof ClusterBootstrapError) await delay(INTERVAL_MS);
-          next = error instanceof MemberRemovedError && error.rejoins ? {} : undefined;
+          next = undefined;
         }
       }
     } catch (error) {
@@ -69,9 +68,8 @@ export class Pod {
   async stop(): Promise<void> {
     this.#isLeaving = true;
     await this.#stayWhileNeeded();
-    const starting = this.#starting?.catch(() => undefined);
     this.#stopping.abort();
-    await (await Promise.race([starting, delay(START_GRACE_MS)]))?.stop();
+    await this.#supervisor?.stop(START_GRACE_MS);
   }
 
   async #warnOfUnusedRestore(): Promise<void> {
@@ -87,26 +85,28 @@ export class Pod {
     signal.throwIfAborted();
     // Without a log, these fail instead of bootstrapping a cluster.
     const initialCluster = options.advertise.peerUrls.map((url) => `${options.member.name}=${url}`).join();
-    const clustering = { ...options.clustering, initialCluster, initialClusterState: 'existing', ...changes } as const;
-    const ended = new AbortController();
-    let server: StartedServer | undefined;
-    try {
-      this.#starting = startServer({ ...options, clustering }, logger, {
+    const clustering = { ...options.clustering, initialCluster, initialClusterState: 'existing' } as const;
+    const supervisor = new Supervisor((signal, isRejoin) =>
+      startServer({ ...options, clustering: { ...clustering, ...(!isRejoin && changes) } }, logger, {
         signal,
         mapMetricsRoutes: (routes, member) => withAddressCheck(routes, () => formerUrlOf(member, names)),
         peerRoutes: new Map([[POD_PATH, podHandler(names, () => this.#member && this.#report(this.#member))]]),
+      }),
+    );
+    this.#supervisor = supervisor;
+    try {
+      await supervisor.run(async ({ member }, until) => {
+        until.throwIfAborted();
+        this.#member = member;
+        until.addEventListener('abort', () => {
+          this.#member = undefined;
+        });
+        await volume.discardPrepared();
+        await reconcile(this.#around, member, () => this.#report(member), until);
       });
-      server = await this.#starting;
-      const { member } = server;
-      this.#member = member;
-      await volume.discardPrepared();
-      const until = AbortSignal.any([signal, ended.signal]);
-      await Promise.race([member.failed, reconcile(this.#around, member, () => this.#report(member), until)]);
     } finally {
-      ended.abort();
-      this.#member = undefined;
-      if (!signal.aborted) await server?.stop();
-      this.#starting = undefined;
+      if (!signal.aborted) await supervisor.stop();
+      this.#supervisor = undefined;
     }
   }
 
@@ -122,7 +122,7 @@ export class Pod {
     const signalMs = systemClock.monotonic();
     const elapsedMs = (): number => systemClock.monotonic() - signalMs;
     let reason: StayReason | undefined;
-    for (; this.#starting !== undefined && elapsedMs() < LAST_MS; await delay(INTERVAL_MS)) {
+    for (; this.#supervisor !== undefined && elapsedMs() < LAST_MS; await delay(INTERVAL_MS)) {
       const hasStayed: boolean = reason !== undefined && reason !== 'quorum';
       try {
         const release = await api.read();

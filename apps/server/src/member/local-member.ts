@@ -1,3 +1,4 @@
+import { CleanupStack } from '@kontiki/daemon/process';
 import type { RaftDriver } from '@kontiki/raft';
 import { Deferred } from '@kontiki/std';
 import type { Outcome } from '../apply/state-machine.js';
@@ -46,11 +47,11 @@ export interface LocalMember extends MemberParts {
  * @throws DataDirError, DirectoryLockedError, WalError, MvccError, ClusterBootstrapError; MemberRemovedError
  */
 export async function openLocalMember(options: ServerOptions, dependencies: MemberDependencies): Promise<LocalMember> {
-  const stopSteps: (() => Promise<void>)[] = [];
+  const stopSteps = new CleanupStack();
   let isStopping = false;
   const stop = async (): Promise<void> => {
     isStopping = true;
-    for (const step of stopSteps.splice(0).reverse()) await step();
+    await stopSteps.run();
   };
   const failure = new Deferred<never>();
   // The caller handles it once the member is open. Until then, errors are thrown from here.
@@ -132,8 +133,7 @@ export async function openLocalMember(options: ServerOptions, dependencies: Memb
       stop,
     };
   } catch (error) {
-    await stop();
-    throw error;
+    return stopSteps.abort(error);
   }
 }
 

@@ -4,6 +4,7 @@
 
 import type { Routes } from '@kontiki/daemon/http';
 import type { ServerLogger } from '@kontiki/daemon/log';
+import { CleanupStack } from '@kontiki/daemon/process';
 import type { ServerOptions } from '../config/options.js';
 import type { LocalMember } from '../member/local-member.js';
 import { preloadModules } from '../member/preload.js';
@@ -12,7 +13,7 @@ import type { Parts } from '../member-parts.js';
 import { logStart } from '../observability/events.js';
 import { createMetrics } from '../observability/metrics.js';
 import { routesBehindGate } from './behind-gate.js';
-import { advertiseBoundPorts } from './bound-ports.js';
+import { advertiseBoundPorts, type BoundUrls } from './bound-ports.js';
 import { checkFilePermissions, openPeerNetwork, openTlsAndListeners } from './open-network.js';
 import { listenersOf, openConsole, serveClients } from './serve.js';
 import { startServingMember } from './serving-member.js';
@@ -25,7 +26,7 @@ export interface ListenAddresses {
 }
 
 export interface StartOptions {
-  readonly onListening?: (addresses: ListenAddresses) => void;
+  readonly onListening?: (addresses: ListenAddresses, bound: BoundUrls) => void;
   readonly signal?: AbortSignal;
 }
 
@@ -61,7 +62,7 @@ export class Server {
   }
 }
 
-export interface StartedServer extends Pick<Server, 'stop' | 'hasConsole' | 'ready'> {
+export interface StartedServer extends Pick<Server, 'failed' | 'stop' | 'hasConsole' | 'ready'> {
   readonly member: LocalMember;
 }
 
@@ -78,10 +79,7 @@ export async function startServer(
   logger: ServerLogger,
   { onListening, signal, peerRoutes, mapMetricsRoutes = (routes) => routes }: StartOptions & RouteOptions,
 ): Promise<StartedServer> {
-  const stopSteps: (() => Promise<unknown>)[] = [];
-  const stop = async (): Promise<void> => {
-    for (const step of stopSteps.splice(0).reverse()) await step();
-  };
+  const stopSteps = new CleanupStack();
   try {
     logStart(given, logger.named('server'));
     // First, because the installed files may be replaced while the server runs.
@@ -92,7 +90,7 @@ export async function startServer(
       logger,
       metrics,
       onStop: (step) => stopSteps.push(step),
-      onStopped: (step) => stopSteps.unshift(step),
+      onStopped: (step) => stopSteps.runLast(step),
     };
     beforeListening.onStop(async () => metrics.close());
     beforeListening.onStop(async () => modules.tracing?.close());
@@ -102,7 +100,7 @@ export async function startServer(
     // Before the data directory is opened, which can take long: clients that connect meanwhile wait instead of failing.
     const network = await openTlsAndListeners(beforeListening);
     const { bound } = network.listeners;
-    onListening?.({ clientUrls: [...bound.client.values()], peerUrls: [...bound.peer.values()] });
+    onListening?.({ clientUrls: [...bound.client.values()], peerUrls: [...bound.peer.values()] }, bound);
     const options = advertiseBoundPorts(given, bound);
     const context = { ...beforeListening, options, lifetimes: network.tls.lifetimes };
     // Before the member, because members that bootstrap a cluster query each other: none may keep another one waiting.
@@ -118,9 +116,14 @@ export async function startServer(
     const { member, gate, ready } = serving;
     const page = routesBehindGate(gate, await openConsole(context, serving, peerSide, modules));
     serveClients(context, network, peerSide, serving, new Map([...(modules.profiles?.routes ?? []), ...page]));
-    return { member, stop, hasConsole: modules.consoleFiles.size > 0, ready };
+    return {
+      member,
+      failed: member.failed,
+      stop: () => stopSteps.run(),
+      hasConsole: modules.consoleFiles.size > 0,
+      ready,
+    };
   } catch (error) {
-    await stop();
-    throw error;
+    return stopSteps.abort(error);
   }
 }

@@ -1,4 +1,5 @@
 /** Signals, systemd and the last words of a process. */
+export { CleanupStack } from './cleanup-stack.js';
 export { errorText } from './error-text.js';
 export { shownCommandLine } from './shown-command-line.js';
 export { shutDownOnSignal } from './shutdown.js';
