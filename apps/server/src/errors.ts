@@ -1,3 +1,5 @@
+import { RpcError } from '@kontiki/daemon/grpc';
+import { errors } from '@kontiki/proto';
 import { type Reply, RequestError } from '@kontiki/rules';
 
 export type { Condition } from '@kontiki/rules';
@@ -12,4 +14,12 @@ export class AppliedOverQuotaError extends ServerError {
   constructor(readonly reply: Reply) {
     super('NoSpace');
   }
+}
+
+/** With this code clients try another member. */
+export function filesLostError(): RpcError {
+  return new RpcError(
+    errors.GrpcCode.Unavailable,
+    'etcdserver: the files of this member were deleted or replaced; save a snapshot of it before it is restarted, as its log says',
+  );
 }

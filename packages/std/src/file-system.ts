@@ -55,6 +55,11 @@ export interface File {
   /** The bytes of each write are durable when it has ended, as with `O_DSYNC`. That says nothing about other changes of the file. */
   readonly hasDurableWrites?: boolean;
   size(): Promise<number>;
+  /**
+   * What the system reports about the open file, whatever has happened to its path. `links` is the number of its names. Optional.
+   * @returns undefined once the file is closed
+   */
+  identity?(): Promise<{ readonly device: bigint; readonly inode: bigint; readonly links: number } | undefined>;
   /** Fills `buffer` from `position`. @returns the number of bytes read, which is smaller only at the end of the file */
   read(buffer: Uint8Array, position: number): Promise<number>;
   /** Like `read`, but synchronous: it blocks the thread. For small reads only. */

@@ -5,11 +5,11 @@ import type { ServerOptions } from '../config/options.js';
 const PATH_OPTION = /(Directory|File|[Pp]ath)$/;
 
 /**
- * Makes the data directory the working directory, unless a path of the options is relative to the present one. Node cannot start
+ * Makes the root directory the working directory, unless a path of the options is relative to the present one. Node cannot start
  * a thread, for a password or a snapshot, once its working directory is removed, as deployment tools do with theirs.
  */
 export function leaveWorkingDirectory(options: ServerOptions): void {
-  if (!hasRelativePath(options)) process.chdir(options.member.dataDirectory);
+  if (!hasRelativePath(options)) process.chdir('/');
 }
 
 export function hasRelativePath(options: object): boolean {

@@ -28,6 +28,8 @@ export interface ConsensusDependencies {
   /** What an initial member offers as the identity of its new cluster. */
   readonly candidateIdentity?: string | undefined;
   readonly trouble: Trouble;
+  /** The index of the last entry in the log at the start. */
+  readonly recoveredIndex: number;
   readonly minLeaseTtlSeconds: number;
   readonly isReadReplica: boolean;
   readonly clock: Clock;
@@ -43,7 +45,11 @@ export class Consensus {
 
   constructor(dependencies: ConsensusDependencies) {
     this.#dependencies = dependencies;
-    this.#barrier = new ReadBarrier(dependencies.driver, dependencies.readMetrics, () => dependencies.store.paused);
+    const { driver, readMetrics, store, trouble } = dependencies;
+    // A member that was still replaying its log lacks acknowledged writes.
+    const isFinal = (): boolean =>
+      trouble.has('files_lost') && this.isOnlyVoter && driver.applied.value >= dependencies.recoveredIndex;
+    this.#barrier = new ReadBarrier(driver, readMetrics, () => store.paused, isFinal);
   }
 
   get memberId(): bigint {
@@ -64,8 +70,8 @@ export class Consensus {
 
   raft(): RaftStatus {
     const status = this.#dependencies.driver.status();
-    // Raft keeps its last state when it has stopped for corrupt data.
-    const isOutdated = !this.hasLeader && this.#dependencies.trouble.has('corruption');
+    // Raft keeps its last state when it has stopped for corrupt or lost data.
+    const isOutdated = !this.hasLeader && this.#hasUnusableData;
     return isOutdated ? { ...status, leader: NO_NODE, role: 'follower', followers: [] } : status;
   }
 
@@ -89,14 +95,20 @@ export class Consensus {
   }
 
   /**
-   * Whether clients must use another member, because the data of this one is corrupt. The only voter has no other to
-   * send them to, and none that could contradict it: it goes on serving what passes its checksums.
+   * Whether clients must use another member, because the data of this one is corrupt or lost. The only voter has no
+   * other to send them to, and none that could contradict it: it goes on serving what passes its checksums.
    */
   get isOutOfService(): boolean {
-    return (
-      this.#dependencies.trouble.has('corruption') &&
-      !(this.isVoter && this.#dependencies.membership.voters().length === 1)
-    );
+    return this.#hasUnusableData && !this.isOnlyVoter;
+  }
+
+  get isOnlyVoter(): boolean {
+    return this.isVoter && this.#dependencies.membership.voters().length === 1;
+  }
+
+  get #hasUnusableData(): boolean {
+    const { trouble } = this.#dependencies;
+    return trouble.any && (trouble.has('corruption') || trouble.has('files_lost'));
   }
 
   get isReadReplica(): boolean {

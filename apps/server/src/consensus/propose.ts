@@ -8,7 +8,7 @@ import { type Clock, pause } from '@kontiki/std';
 import type { Outcome } from '../apply/state-machine.js';
 import type { Waiter } from '../apply/waiter.js';
 import { MAX_OPEN_CALLS, MAX_UNAPPLIED_ENTRIES } from '../config/client-limits.js';
-import { type Condition, ServerError } from '../errors.js';
+import { type Condition, filesLostError, ServerError } from '../errors.js';
 import { Operations } from './operations.js';
 import { LONG_PROPOSAL_BYTES, ProposalWindow, type ProposalWindowOptions } from './proposal-window.js';
 import type { RequestIds } from './request-ids.js';
@@ -56,6 +56,8 @@ export interface ProposerOptions {
   timeoutCondition(sinceMs: number): Condition;
   /** Whether this member has learned of an election since `sinceMs` (monotonic). */
   hasSeenElection(sinceMs: number): boolean;
+  /** Whether raft has stopped because the member has lost its files. */
+  hasLostFiles?(): boolean;
 }
 
 /** Proposes requests to raft: checks their size and the backlog, and assigns ids. */
@@ -197,6 +199,7 @@ export class Proposer {
     const condition = error instanceof RaftError ? CONDITIONS[error.code] : undefined;
     if (condition === undefined) return error;
     this.#onFailed();
+    if (this.#options.hasLostFiles?.()) return filesLostError();
     return new ServerError(this.#likelyCause(condition, sinceMs), { cause: error });
   }
 

@@ -36,12 +36,22 @@ export class ReadBarrier {
   readonly #driver: ReadDriver;
   readonly #metrics: ReadBarrierMetrics;
   readonly #paused: (() => Promise<void> | undefined) | undefined;
+  readonly #isFinal: (() => boolean) | undefined;
   /** The latest read index requested from raft, and the reads that wait for it. */
   #readIndex: Promise<LogIndex> | undefined;
   #readers: Reader[] = [];
 
-  /** @param paused  must return a promise while a snapshot is loaded, because the applied state cannot be read then */
-  constructor(driver: ReadDriver, metrics: ReadBarrierMetrics, paused?: () => Promise<void> | undefined) {
+  /**
+   * @param paused  must return a promise while a snapshot is loaded, because the applied state cannot be read then
+   * @param isFinal  whether raft has stopped and no other member can accept a write, so that reads need no confirmation
+   */
+  constructor(
+    driver: ReadDriver,
+    metrics: ReadBarrierMetrics,
+    paused?: () => Promise<void> | undefined,
+    isFinal?: () => boolean,
+  ) {
+    this.#isFinal = isFinal;
     this.#paused = paused;
     this.#driver = driver;
     this.#metrics = metrics;
@@ -71,7 +81,7 @@ export class ReadBarrier {
       await this.#driver.applied.reached(await this.#confirmed(readIndex));
       while (this.#paused?.() !== undefined) await this.#paused();
     } catch (error) {
-      failure = { error: this.#toServerError(error, readers.length) };
+      if (!this.#isFinal?.()) failure = { error: this.#toServerError(error, readers.length) };
     }
     if (this.#readIndex === readIndex) {
       // No further read can join. Releases the memory of the completed ones.

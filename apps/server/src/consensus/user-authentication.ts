@@ -4,12 +4,15 @@ import type { rpc } from '@kontiki/proto';
 import { RaftError } from '@kontiki/raft';
 import type { Reply, Request } from '@kontiki/rules';
 import type { Clock } from '@kontiki/std';
-import { ServerError } from '../errors.js';
+import { filesLostError, ServerError } from '../errors.js';
 import type { Origin } from './propose.js';
 
 export interface UserAuthenticationOptions {
   /** Must not reject. Default: no. */
   hasEtcdMember?(): Promise<boolean>;
+  /** Whether raft has stopped because the member has lost its files. Default: no. */
+  hasLostFiles?(): boolean;
+  isOnlyVoter?(): boolean;
   readonly auth: AuthState;
   readonly passwords: Passwords;
   readonly tokens: SimpleTokens;
@@ -84,6 +87,10 @@ export class UserAuthentication {
     isAbandoned?: () => boolean,
   ): Promise<{ token: string; reply: Reply }> {
     const { auth, tokens, jwt, readBarrier } = this.#options;
+    if (this.#options.hasLostFiles?.()) {
+      const identity = await this.#authenticator.authenticate(name, password, address, isAbandoned);
+      return { token: await this.#issueWithoutLog(identity), reply: { header: undefined } };
+    }
     await readBarrier();
     for (;;) {
       const identity = await this.#authenticator.authenticate(name, password, address, isAbandoned);
@@ -125,6 +132,19 @@ export class UserAuthentication {
 
   close(): Promise<void> {
     return this.#options.passwords.close();
+  }
+
+  /**
+   * Lets an administrator save a snapshot of a member that has left raft. Other members do not know such a simple token,
+   * and check the revision of a JWT against their own users.
+   */
+  async #issueWithoutLog(identity: Identity): Promise<string> {
+    const { auth, tokens, jwt, applied, isOnlyVoter } = this.#options;
+    if (!isOnlyVoter?.() && !auth.user(identity.user).roles.includes('root')) throw filesLostError();
+    if (jwt !== undefined) return jwt.issue(identity);
+    const { secret, digest } = tokens.createPending();
+    tokens.issue(identity.user, digest, applied.value);
+    return `${secret}.${applied.value}`;
   }
 
   /**

@@ -35,7 +35,8 @@ export function createHealthProbe(
       ...(member.alarms.has(NOSPACE) ? (['NOSPACE'] as const) : []),
       ...(member.alarms.has(CORRUPT) ? (['CORRUPT'] as const) : []),
     ],
-    trouble: (kind) => (autopilot.reasonsToAvoid.includes(kind) ? member.trouble.reasonOf(kind) : undefined),
+    trouble: (kind) =>
+      kind === 'files_lost' || autopilot.reasonsToAvoid.includes(kind) ? member.trouble.reasonOf(kind) : undefined,
     isMemoryExhausted: () => member.memory?.state === 'exhausted',
     hasLeader: () => consensus.hasLeader,
     isLearner: () => !consensus.servesClients,

@@ -87,6 +87,7 @@ function checksOf(probe: HealthProbe): readonly Check[] {
       async run() {
         if (probe.alarms().includes('CORRUPT')) throw new Error('alarm activated: CORRUPT');
         checkTrouble('corruption');
+        checkTrouble('files_lost');
       },
     },
     // The read would wait until the member has caught up.
@@ -140,6 +141,7 @@ interface Problem {
 
 /** Each kind of trouble, and the name that excludes it from `/health`. */
 const TROUBLES: readonly (readonly [TroubleKind, string])[] = [
+  ['files_lost', 'files_lost'],
   ['low_space', 'NOSPACE'],
   ['corruption', 'CORRUPT'],
   ['disk_stall', 'disk_stall'],

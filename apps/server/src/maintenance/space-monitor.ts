@@ -41,7 +41,8 @@ export class SpaceMonitor {
     this.#isMeasuring = true;
     let bytes = Number.POSITIVE_INFINITY;
     for (const directory of directories) {
-      // If the system does not tell, the last value stands, and writes still notice a full disk.
+      // If the system does not tell, the last value stands, and writes still notice a full disk. A missing directory
+      // may only have been renamed: `LiveFiles` finds out.
       bytes = Math.min(bytes, (await fileSystem.availableBytes?.(directory).catch(() => this.availableBytes)) ?? bytes);
     }
     this.#isMeasuring = false;

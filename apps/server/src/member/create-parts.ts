@@ -68,6 +68,7 @@ export function createParts(context: StartContext, inputs: Inputs): CreatedParts
     timeoutMs: options.limits.requestTimeoutMs,
     timeoutCondition: (sinceMs) => (isConnectedSince(sinceMs, inputs) ? 'Timeout' : 'TimeoutDueToConnectionLost'),
     hasSeenElection: (sinceMs) => election.seenMs >= sinceMs,
+    hasLostFiles: () => trouble.has('files_lost'),
   });
   const consensus = new Consensus({
     memberId,
@@ -79,6 +80,7 @@ export function createParts(context: StartContext, inputs: Inputs): CreatedParts
     membership,
     candidateIdentity: storage.origin && createIdentity(storage.origin, dependencies.random),
     trouble,
+    recoveredIndex: driver.status().last,
     minLeaseTtlSeconds: options.limits.minLeaseTtlSeconds,
     isReadReplica: options.clustering.isReadReplica === true,
     clock,
@@ -145,6 +147,8 @@ function createProcedures(
     clock,
   });
   const users = new UserAuthentication({
+    hasLostFiles: () => context.trouble.has('files_lost'),
+    isOnlyVoter: () => consensus.isOnlyVoter,
     hasEtcdMember: () => etcdMembers.any(),
     auth,
     passwords,

@@ -25,6 +25,8 @@ import type { MemberChangeMetrics, SnapshotMetrics } from '../observability/serv
 import type { MemberStatus } from '../peers/status.js';
 import type { DatabaseMetrics } from '../storage/database.js';
 import type { DiskWatchdog } from '../storage/disk-watchdog.js';
+import type { NamedFile } from '../storage/file-loss.js';
+import type { LiveFiles } from '../storage/live-files.js';
 import type { SnapshotStream, SpareMemory } from '../storage/snapshot-stream.js';
 import type { MemberSnapshots } from '../storage/snapshots.js';
 import type { SpaceWaitingFiles } from '../storage/space-waiting-files.js';
@@ -48,6 +50,8 @@ export interface MemberPorts {
    * run on the file system.
    */
   findEtcdLock?(database: string, walDirectory: string): Promise<string | undefined>;
+  /** Must reject if it cannot tell what is at the path. Absent if no other program can delete files. */
+  readonly identifyPath?: (path: string) => Promise<NamedFile>;
   /** Generates a snapshot while it is read. */
   streamSnapshot(view: ReadView, memory?: SpareMemory): Promise<SnapshotStream>;
   /** @param cost  as for bcrypt */
@@ -96,6 +100,8 @@ export interface MemberDependencies extends Omit<MemberPorts, 'nextIteration'> {
   readonly waitingFiles?: SpaceWaitingFiles;
   /** Watches the operations of `fileSystem`. Absent if stalls of the disk are not detected. */
   readonly diskWatchdog?: DiskWatchdog;
+  /** Absent without `identifyPath`. */
+  readonly liveFiles?: LiveFiles;
   readonly shares: MemoryShares;
   readonly sha1: Sha1;
   sha256(): Sha256;

@@ -1,6 +1,7 @@
 import { CleanupStack } from '@kontiki/daemon/process';
+import { MemberRemovedError } from '@kontiki/datadir';
 import type { RaftDriver } from '@kontiki/raft';
-import { Deferred } from '@kontiki/std';
+import { Deferred, DirectoryLockedError, pause } from '@kontiki/std';
 import type { Outcome } from '../apply/state-machine.js';
 import type { ServerOptions } from '../config/options.js';
 import type { Leadership } from '../consensus/leadership.js';
@@ -17,12 +18,16 @@ import { createParts } from './create-parts.js';
 import type { MemberDependencies } from './dependencies.js';
 import { createSnapshots } from './install-snapshots.js';
 import { loadTables } from './load-tables.js';
+import { watchLiveFiles } from './lost-files.js';
 import { openMemberStorage } from './open-storage.js';
 import { checkNotRefused, recordRefusal } from './refusal.js';
 import { startAutopilot } from './start-autopilot.js';
 import type { StartContext } from './start-context.js';
 import { startLeaderTasks } from './start-leader-tasks.js';
 import { startRaft } from './start-raft.js';
+
+/** How long a member that has lost its lock may look for the cause before it stops. */
+const LOST_LOCK_CHECK_MS = 100;
 
 /** The running member of this process, without its listeners and services. */
 export interface LocalMember extends MemberParts {
@@ -57,6 +62,16 @@ export async function openLocalMember(options: ServerOptions, dependencies: Memb
   // The caller handles it once the member is open. Until then, errors are thrown from here.
   failure.promise.catch(() => {});
   const trouble = new Trouble(dependencies.logger('node/trouble'));
+  const end = (error: unknown): void => {
+    // `stop` itself rejects if the database cannot be closed, for example on a full disk.
+    if (isStopping) return;
+    // A member that has lost its files stays for a snapshot, whatever else fails.
+    if (!trouble.has('files_lost') || error instanceof MemberRemovedError) failure.reject(error);
+    else
+      dependencies
+        .logger('node/trouble')
+        .warn('a task has failed after the loss of the files', { error: String(error) });
+  };
   const context: StartContext = {
     options,
     dependencies,
@@ -65,8 +80,10 @@ export async function openLocalMember(options: ServerOptions, dependencies: Memb
     fail: (error) => {
       const corruption = corruptionIn(error);
       if (corruption !== undefined) return trouble.begin('corruption', corruption);
-      // `stop` itself rejects if the database cannot be closed, for example on a full disk.
-      if (!isStopping) failure.reject(error);
+      const { liveFiles, clock } = dependencies;
+      if (liveFiles === undefined || !(error instanceof DirectoryLockedError)) return end(error);
+      // The file of the lock may have been deleted together with the data.
+      void Promise.race([liveFiles.check(), pause(clock, LOST_LOCK_CHECK_MS)]).then(() => end(error));
     },
   };
   try {
@@ -114,6 +131,7 @@ export async function openLocalMember(options: ServerOptions, dependencies: Memb
     const checks = startLeaderTasks(context, member, leadership);
     const watching = dependencies.diskWatchdog?.start(dependencies.clock, trouble);
     context.onStop(async () => watching?.cancel());
+    watchLiveFiles(context, raft, member);
     const recoveredCommit = storage.log.hardState?.commit ?? 0;
     const checkBeforeServing = (): Promise<void> =>
       checks.initial().catch(async (error: unknown) => {

@@ -90,7 +90,7 @@ export async function removalError(
   const { options, dependencies, onStop } = context;
   const { memberId, clusterId, dataDir } = storage;
   const { rejoins } = options.clustering;
-  if (rejoins === false) return new MemberRemovedError();
+  if (rejoins === false || context.trouble.has('files_lost')) return new MemberRemovedError();
   const { clock, remote, fileSystem } = dependencies;
   const stopping = new AbortController();
   const ports: ReplacementPorts = {
@@ -122,11 +122,11 @@ export async function removalError(
 
 /** @param sizeBytes  of the database that this member would receive */
 export async function rejoinReadiness(
-  { options, dependencies: { fileSystem } }: StartContext,
+  { options, trouble, dependencies: { fileSystem } }: StartContext,
   { snap, wal }: DataDirPaths,
   sizeBytes: number,
 ): Promise<RejoinReadiness> {
-  if (options.clustering.rejoins === false) return { rejoins: false };
+  if (options.clustering.rejoins === false || trouble.has('files_lost')) return { rejoins: false };
   // The old data is kept, and a snapshot is received as a file before it becomes a database.
   for (const [directory, neededBytes] of [
     [snap, 2 * sizeBytes + RESERVE_BYTES],

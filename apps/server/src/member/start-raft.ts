@@ -211,7 +211,11 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
 }
 
 /** Raft has stopped. If this member led, the most complete voter need not wait for an election timeout. */
-function leaveRaft({ id, term, followers }: RaftStatus, transport: PeerTransportPort, leadership: Leadership): void {
+export function leaveRaft(
+  { id, term, followers }: RaftStatus,
+  transport: PeerTransportPort,
+  leadership: Leadership,
+): void {
   const [next] = followers.filter((other) => other.id !== id && !other.learner).sort((a, b) => b.match - a.match);
   if (next !== undefined) transport.send([{ type: 'timeoutNow', from: id, to: next.id, term }]);
   leadership.update({ leader: NO_NODE, role: 'follower', term });

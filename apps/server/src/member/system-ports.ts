@@ -4,6 +4,7 @@ import { resolveAll } from '@kontiki/cluster';
 import type { ServerLogger } from '@kontiki/daemon/log';
 import { findEtcdLock, lockMemberDirectory, removeDatabaseDir } from '@kontiki/datadir';
 import { nodeFileSystem, nonBlockingFileSystem, systemClock, systemRandom, systemResolver } from '@kontiki/std/node';
+import { identifyPath } from '../storage/file-loss.js';
 import { withGradualRemoval } from '../storage/gradual-removal.js';
 import type { MemberPorts } from './dependencies.js';
 import type { PeerNetwork } from './peer-network.js';
@@ -21,6 +22,7 @@ export function systemPorts(modules: PreloadedModules, peerNetwork: PeerNetwork,
     removeDatabase: (directory) =>
       removeDatabaseDir(nodeFileSystem, directory, (path) => rm(path, { recursive: true, force: true })),
     findEtcdLock,
+    identifyPath,
     processMemory,
     streamSnapshot: modules.streamSnapshot,
     openPasswords: (cost) => new BcryptPasswords({ cost }),

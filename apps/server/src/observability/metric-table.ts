@@ -151,7 +151,7 @@ export const METRICS: readonly MetricSpec[] = [
     ],
     [
       'kontiki_server_trouble',
-      '1 while this member has a problem of this kind: low_space, corruption, disk_stall or low_memory',
+      '1 while this member has a problem of this kind: low_space, corruption, disk_stall, low_memory or files_lost',
       ['kind'],
     ],
     ['os_fd_limit', 'Limit of file descriptors of the process'],

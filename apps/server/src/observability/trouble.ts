@@ -1,13 +1,14 @@
 import type { Logger } from '@kontiki/std';
 
 /** The names are those of the log, the metric and the status. */
-export const TROUBLE_KINDS = ['low_space', 'corruption', 'disk_stall', 'low_memory'] as const;
+export const TROUBLE_KINDS = ['low_space', 'corruption', 'disk_stall', 'low_memory', 'files_lost'] as const;
 export type TroubleKind = (typeof TROUBLE_KINDS)[number];
 
-const MESSAGES: Readonly<Record<TroubleKind, readonly [begun: string, ended: string]>> = {
+const MESSAGES: Readonly<Record<TroubleKind, readonly [begun: string, ended?: string]>> = {
   low_space: ['this member is low on space', 'this member has space again'],
   corruption: ['the data of this member is corrupt', 'the data of this member is sound again'],
   low_memory: ['this member is low on memory, and refuses to grow', 'this member has memory again'],
+  files_lost: ['the files of this member were deleted or replaced, and it accepts no more writes'],
   disk_stall: ['the disk of this member hangs', 'the disk of this member responds again'],
 };
 
@@ -57,7 +58,7 @@ export class Trouble {
   /** Has no effect unless the member has this trouble. */
   end(kind: TroubleKind): void {
     if (!this.#reasons.delete(kind)) return;
-    this.#logger.info(MESSAGES[kind][1], { trouble: kind });
+    this.#logger.info(MESSAGES[kind][1] ?? 'the trouble has ended', { trouble: kind });
     for (const listener of [...this.#listeners]) listener(kind, false);
   }
 

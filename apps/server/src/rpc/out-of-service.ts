@@ -1,5 +1,6 @@
 import { RpcError } from '@kontiki/daemon/grpc';
 import { errors, health, kontiki, rpc } from '@kontiki/proto';
+import { filesLostError } from '../errors.js';
 import type { Parts } from '../member-parts.js';
 import type { Check, Interceptor } from './interceptors.js';
 import type { StreamControl } from './service.js';
@@ -17,7 +18,8 @@ const SERVED: ReadonlySet<string> = new Set(
 );
 
 /** With this code clients try another member. */
-function outOfService(): RpcError {
+function outOfService({ trouble }: Parts<'trouble'>): RpcError {
+  if (!trouble.has('corruption')) return filesLostError();
   return new RpcError(
     errors.GrpcCode.Unavailable,
     'etcdserver: the data of this member is corrupt; use another member',
@@ -30,14 +32,21 @@ export function refuseOutOfService(member: Parts<'consensus' | 'trouble'>): Inte
   member.trouble.onChange(() => {
     // Not at once: the read that has found the damage may be that of one of them.
     queueMicrotask(() => {
-      if (member.consensus.isOutOfService) for (const stream of [...streams]) stream.end(outOfService());
+      if (member.consensus.isOutOfService) for (const stream of [...streams]) stream.end(outOfService(member));
     });
   });
   const check: Check = ({ stream }) => {
-    if (member.consensus.isOutOfService) throw outOfService();
+    if (member.consensus.isOutOfService) throw outOfService(member);
     if (stream === undefined) return;
     streams.add(stream);
     stream.onEnd(() => streams.delete(stream));
   };
-  return (_service, method) => (SERVED.has(method.path) ? undefined : check);
+  const { snapshot, defragment } = rpc.MaintenanceDefinition.methods;
+  const isLost = (): boolean => member.trouble.has('files_lost');
+  return (_service, { path }) => {
+    // A snapshot rescues lost files, and ends by itself if they are corrupt. A defragmentation would wait forever.
+    if (path === snapshot.path) return (call) => (member.trouble.has('corruption') ? check(call) : undefined);
+    if (path === defragment.path) return () => (isLost() ? Promise.reject(filesLostError()) : undefined);
+    return SERVED.has(path) ? undefined : check;
+  };
 }

@@ -163,6 +163,12 @@ export class NodeFile implements File {
     return (await this.#handle.stat()).size;
   }
 
+  async identity(): ReturnType<NonNullable<File['identity']>> {
+    if (this.#handle.fd < 0) return undefined;
+    const { dev, ino, nlink } = await this.#handle.stat({ bigint: true });
+    return { device: dev, inode: ino, links: Number(nlink) };
+  }
+
   /** Uses the callback API: the handle's method makes gets of uncached keys a quarter slower. */
   read(buffer: Uint8Array, position: number): Promise<number> {
     return new Promise((resolve, reject) => {

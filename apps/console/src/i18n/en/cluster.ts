@@ -133,6 +133,9 @@ export const cluster = {
     'Compare the members’ data with kontikictl doctor. If this data is wrong, use kontikictl member rebuild. A single member is restored from a backup.',
   'trouble.disk_stall': 'disk hangs',
   'trouble.disk_stallRemedy': 'It cannot write. Look at its disk; it continues by itself when that responds.',
+  'trouble.files_lost': 'files lost',
+  'trouble.files_lostRemedy':
+    'Its files were deleted or replaced. Save a snapshot of it before any restart; its log has the steps.',
   'trouble.low_memory': 'low on memory',
   'trouble.low_memoryRemedy':
     'It refuses new keys. Delete keys and compact to a revision after the deletes, or give all members more memory.',

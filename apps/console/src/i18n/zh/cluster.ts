@@ -123,6 +123,8 @@ export const cluster: Readonly<Record<keyof typeof english, string>> = {
     '请先用 kontikictl doctor 比较各成员的数据。若此成员的数据有误，请用 kontikictl member rebuild 重建它。单成员集群请从备份恢复。',
   'trouble.disk_stall': '磁盘无响应',
   'trouble.disk_stallRemedy': '它无法写入。请检查其磁盘；磁盘恢复响应后它会自行继续。',
+  'trouble.files_lost': '文件丢失',
+  'trouble.files_lostRemedy': '它的文件已被删除或替换。重启之前请先保存它的快照；具体步骤见其日志。',
   'trouble.low_memory': '内存不足',
   'trouble.low_memoryRemedy': '它拒绝新的键。请删除键并压缩到删除之后的修订版本，或为所有成员增加内存。',
   'trouble.low_space': '空间不足',

@@ -1,7 +1,7 @@
 import { type Alarm, type Expiry, parseAlarm } from '@kontiki/diagnosis';
 import type { Gateway } from '../../api/gateway.js';
 
-const TROUBLE_KINDS = ['low_space', 'corruption', 'disk_stall', 'low_memory'] as const;
+const TROUBLE_KINDS = ['low_space', 'corruption', 'disk_stall', 'low_memory', 'files_lost'] as const;
 export type TroubleKind = (typeof TROUBLE_KINDS)[number];
 
 export interface MemberState {
