@@ -1,4 +1,4 @@
-import type { FileSystem } from '@kontiki/std';
+import type { FileSystem, Logger } from '@kontiki/std';
 import { withReads } from './read-only-files.js';
 
 /** What a command is doing: `check` reads and verifies, `hash` computes checksums, `write` writes the result. */
@@ -15,6 +15,8 @@ export interface Progress {
 export interface CommandOptions {
   /** Called at the start and the end of each phase, and after every few megabytes. */
   readonly onProgress?: (progress: Progress) => void;
+  /** Gets warnings about the state of a data directory. */
+  readonly logger?: Logger;
   /** Gives up: the command rejects with the signal's reason and removes what it has written. */
   readonly signal?: AbortSignal;
 }

@@ -2,12 +2,11 @@
  * What an interrupted restore or conversion leaves. It shows that a directory is meant to have data, so it must not serve an empty store.
  */
 import type { FileSystem } from '@kontiki/std';
-import { DataDirError, type DataDirPaths, listIfExists } from '../layout/data-dir.js';
+import { DataDirError, type DataDirPaths, listIfExists, UnusableFilesError } from '../layout/data-dir.js';
 import { isDatabaseName } from '../layout/database-dirs.js';
 import { hasEtcdDatabase } from '../layout/etcd-database.js';
-import { isSegmentName, NAMES } from '../layout/names.js';
+import { isRestoreLeftover, isSegmentName, NAMES } from '../layout/names.js';
 import { listEtcdSegments } from '../layout/placeholder.js';
-import { isRestoreLeftover, UNFINISHED_LOG_MARK } from './write-directory.js';
 
 /** What a conversion, or the start on a copy, writes and keeps in `member/snap` and beside the log. */
 const OF_CONVERSION = /^(etcd(-db\.tmp|\.tmp)|(etcd|replaced)(-\d+)?)$/;
@@ -40,15 +39,6 @@ export async function checkNoLeftover(fileSystem: FileSystem, { root, snap, wal 
   }
 }
 
-/** @throws DataDirError if a restore has begun to write this log, and did not finish */
-export async function checkRestoreFinished(fileSystem: FileSystem, { root, wal }: DataDirPaths): Promise<void> {
-  if (!(await fileSystem.exists(`${wal}/${UNFINISHED_LOG_MARK}`))) return;
-  throw new DataDirError(
-    `${wal}/${UNFINISHED_LOG_MARK} is left from a restore that did not finish. Empty ${wal} and ${root}, and run the ` +
-      'restore again',
-  );
-}
-
 /**
  * etcd founds an empty cluster where it sees no log: if that was removed, or its `--wal-dir` was forgotten. Such files have the ids of the
  * member, and must not take the place of Kontiki's database. A copy that is put back leaves Kontiki's log, and adds none elsewhere.
@@ -62,8 +52,8 @@ export async function checkNotFoundedBeside(fileSystem: FileSystem, { root, snap
   const etcdLog = (await hasEtcdLog(wal)) ? wal : `${root}/member/wal`;
   if (own === undefined || !(await hasEtcdLog(etcdLog))) return;
   if ((await fileSystem.list(etcdLog)).some((name) => isSegmentName(name, NAMES))) return;
-  throw new DataDirError(
-    `${snap}/db and the log in ${etcdLog} are of etcd, which may have started without data beside the database ${snap}/${own}. ` +
-      `Nothing was changed. To go on with the data of Kontiki, move those files of etcd away; to go on with etcd's, move ${own} away`,
+  throw new UnusableFilesError(
+    `${snap}/db and the log in ${etcdLog} are of etcd, which may have started without data beside the database ${snap}/${own}`,
+    `To go on with the data of Kontiki, move those files of etcd away; to go on with etcd's, move ${own} away`,
   );
 }

@@ -9,10 +9,12 @@
  * The database is switched first, then the log. The move of etcd's `db` decides. After a crash before it, etcd's files are untouched and the
  * copies are removed; after a crash behind it, the next start completes the switch.
  */
+
 import { assert, type FileSystem } from '@kontiki/std';
 import { DataDirError, type DataDirPaths, isFile, listIfExists } from '../layout/data-dir.js';
 import { isAnyDatabaseName } from '../layout/database-dirs.js';
 import { freeName, moveAll } from '../layout/move-files.js';
+import { STAGING } from '../layout/names.js';
 
 /** A directory whose files are replaced. */
 export interface SwitchedDirectory {
@@ -54,7 +56,7 @@ export function migrationPaths({ root, snap, wal }: DataDirPaths): MigrationPath
   const switched = (path: string, name: string, etcdFiles: RegExp): SwitchedDirectory => {
     return { path, staging: `${path}/${name}`, converted: `${path}/${name}/new`, etcdFiles };
   };
-  return { root, snap: switched(snap, 'etcd-db.tmp', ETCD_SNAP_FILE), wal: switched(wal, 'etcd.tmp', ETCD_LOG_FILE) };
+  return { root, snap: switched(snap, STAGING.snap, ETCD_SNAP_FILE), wal: switched(wal, STAGING.wal, ETCD_LOG_FILE) };
 }
 
 /**

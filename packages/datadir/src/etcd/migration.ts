@@ -6,6 +6,7 @@ import { DataDirError, type DataDirPaths, isFile } from '../layout/data-dir.js';
 import { isDatabaseName } from '../layout/database-dirs.js';
 import { hasEtcdDatabase } from '../layout/etcd-database.js';
 import { findFormat } from '../layout/format.js';
+import { checkMarkers } from '../layout/markers.js';
 import { setCorruptionMark } from '../layout/marks.js';
 import { MemberRemovedError } from '../layout/member-removed-error.js';
 import { NAMES } from '../layout/names.js';
@@ -16,7 +17,7 @@ import { createRaftLog, type RecoveredRaftLog } from '../log/raft-log.js';
 import { loadSnapshotFile } from '../snapshot/snapshot-file.js';
 import { MembersTable } from '../tables/members.js';
 import { appliedIn, MetaTable } from '../tables/meta.js';
-import { checkNotFoundedBeside, checkRestoreFinished } from './leftovers.js';
+import { checkNotFoundedBeside } from './leftovers.js';
 import { completeSwitch, migrationPaths, removeCopies, switchDirectories } from './migration-switch.js';
 import type { EtcdDatabase } from './read-database.js';
 import { isRemovedMember, openForConversion, openLoneDatabase } from './read-directory.js';
@@ -63,7 +64,7 @@ interface Source {
 export async function migrateFromEtcd(dataDir: DataDirPaths, options: EtcdMigrationOptions): Promise<void> {
   const { fileSystem, logger } = options;
   const paths = migrationPaths(dataDir);
-  await checkRestoreFinished(fileSystem, dataDir);
+  await checkMarkers(fileSystem, dataDir, 'start', logger);
   if (await completeSwitch(paths, options)) {
     logger.info("completed an interrupted conversion of etcd's data directory; etcd's files are kept unchanged", {
       'data-dir': dataDir.root,

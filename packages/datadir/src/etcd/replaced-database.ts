@@ -6,7 +6,7 @@ import { hexId } from '@kontiki/cluster';
 import { decodeChange, stepsOf } from '@kontiki/raft';
 import { type FileSystem, messageOf } from '@kontiki/std';
 import { checkOneHistory, mayBeCutShort, readWal } from '@kontiki/wal';
-import { DataDirError, type DataDirPaths, listIfExists } from '../layout/data-dir.js';
+import { DataDirError, type DataDirPaths, listIfExists, UnusableFilesError } from '../layout/data-dir.js';
 import { isDatabaseName } from '../layout/database-dirs.js';
 import { hasEtcdDatabase } from '../layout/etcd-database.js';
 import { isSegmentName, NAMES } from '../layout/names.js';
@@ -53,10 +53,9 @@ export async function openReplacedDatabase(fileSystem: FileSystem, paths: Paths)
   } catch (error) {
     await database?.close();
     const hasOwn = (await fileSystem.list(snap)).some((name) => isDatabaseName(name));
-    throw new DataDirError(
-      `the log in ${wal} is of Kontiki, and cannot continue the file ${snap}/db: ${messageOf(error)}. Nothing was changed. ` +
-        (hasOwn ? 'To go on with the data of Kontiki, remove that file. ' : '') +
-        REBUILD_OR_FORCE,
+    throw new UnusableFilesError(
+      `the log in ${wal} is of Kontiki, and cannot continue the file ${snap}/db: ${messageOf(error)}`,
+      (hasOwn ? 'To go on with the data of Kontiki, remove that file. ' : '') + REBUILD_OR_FORCE,
       { cause: (error as Error).cause },
     );
   }

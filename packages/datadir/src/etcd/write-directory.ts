@@ -8,8 +8,10 @@
  * segment whose sequence number is not the next one. Every server refuses such a log, so neither half is usable alone. That segment is removed
  * last. Both directories are locked meanwhile.
  */
+
 import type { DirectoryLock, FileSystem } from '@kontiki/std';
 import { isDirectory, listIfExists } from '../layout/data-dir.js';
+import { isRestoreLeftover, UNFINISHED_LOG_MARK } from '../layout/names.js';
 
 export interface DirectoryHost {
   readonly fileSystem: FileSystem;
@@ -45,8 +47,6 @@ export class OccupiedError extends Error {
   }
 }
 
-/** No log has so many segments. */
-export const UNFINISHED_LOG_MARK: string = `${'f'.repeat(16)}-${'0'.repeat(16)}.wal`;
 const UNFINISHED = 'member.restore.tmp';
 const UNFINISHED_LOG = 'restore.tmp';
 /** The lock, also that of a process that was killed; the folder of fsck; and what conversions and rebuilds have set aside. */
@@ -54,11 +54,6 @@ const NO_DATA = {
   data: /^(LOCK\..*|lost\+found|member\.removed-\d+|member\.etcd(-\d+)?)$/,
   wal: /^(LOCK\..*|lost\+found|member\.removed-\d+|etcd(-\d+)?)$/,
 } as const;
-
-/** Whether an interrupted {@link writeDirectory} left this name in a data directory. Earlier releases chose a random middle part. */
-export function isRestoreLeftover(name: string): boolean {
-  return /^member\.[^.]+\.tmp$/.test(name);
-}
 
 /**
  * Writes the data directory of a member. The directories must be missing, empty, or have only what an interrupted call left.

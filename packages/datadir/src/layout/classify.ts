@@ -59,21 +59,26 @@ const writtenAt = (parts: Parts): string =>
   `last written ${new Date(Math.max(...parts.map((times) => times?.modified ?? 0))).toISOString()}`;
 
 /** Cause and remedy of each refusal. */
-export const REFUSALS: Readonly<Record<Refusal, (inventory: Inventory) => string>> = {
-  'log without database': ({ snap, wal, earlier }) =>
-    `${snap}/db is missing or has no data, and ${wal}/${earlier.log[0]} is of etcd or an earlier release, beside files of this one. Nothing ` +
-    'was changed. Put the copy back into an empty directory, or move the log away that is not to be used',
-  'log begins with placeholder': ({ snap, wal, current, placeholders }) =>
-    `${snap}/db is of etcd, but the start of its log, ${wal}/${placeholders[0]}, is the placeholder of ` +
-    'Kontiki: a copy has skipped that file, as "cp -n" does, or one of Kontiki has overwritten it. Nothing was changed. To go on ' +
-    `with ${current.databases[0]}, move db* and the *.wal without "kontiki" in their names away; to go back to a copy, put it ` +
-    'into an empty directory',
-  'unknown order': ({ snap, wal, earlier, current, etcdFile, times }) =>
-    `${snap} and ${wal} have a database and a log of ${etcdFile === 'none' ? 'an earlier release' : 'etcd'} and also of this one, and their ` +
-    `times do not tell which were put there last. Nothing was changed. To go on with ${earlier.databases[0]} (${writtenAt(times.earlier)}), ` +
-    `move ${NAMES.database}* and *${NAMES.logSuffix} away; to go on with ${current.databases[0]} (${writtenAt(times.current)}), ` +
-    'move db* and the other *.wal away',
-};
+export const REFUSALS: Readonly<Record<Refusal, (inventory: Inventory) => readonly [problem: string, remedy: string]>> =
+  {
+    'log without database': ({ snap, wal, earlier }) => [
+      `${snap}/db is missing or has no data, and ${wal}/${earlier.log[0]} is of etcd or an earlier release, beside files of this one`,
+      'Put the copy back into an empty directory, or move the log away that is not to be used',
+    ],
+    'log begins with placeholder': ({ snap, wal, current, placeholders }) => [
+      `${snap}/db is of etcd, but the start of its log, ${wal}/${placeholders[0]}, is the placeholder of ` +
+        'Kontiki: a copy has skipped that file, as "cp -n" does, or one of Kontiki has overwritten it',
+      `To go on with ${current.databases[0]}, move db* and the *.wal without "kontiki" in their names away; to go back to a copy, put it ` +
+        'into an empty directory',
+    ],
+    'unknown order': ({ snap, wal, earlier, current, etcdFile, times }) => [
+      `${snap} and ${wal} have a database and a log of ${etcdFile === 'none' ? 'an earlier release' : 'etcd'} and also of this one, and their ` +
+        'times do not tell which were put there last',
+      `To go on with ${earlier.databases[0]} (${writtenAt(times.earlier)}), ` +
+        `move ${NAMES.database}* and *${NAMES.logSuffix} away; to go on with ${current.databases[0]} (${writtenAt(times.current)}), ` +
+        'move db* and the other *.wal away',
+    ],
+  };
 
 export function isRefusal(classification: Classification): classification is Refusal {
   return classification in REFUSALS;

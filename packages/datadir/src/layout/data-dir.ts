@@ -25,6 +25,17 @@ export class DataDirError extends Error {
   override readonly name = 'DataDirError';
 }
 
+/** A refusal whose parts `verify` reports separately. */
+export class UnusableFilesError extends DataDirError {
+  constructor(
+    readonly problem: string,
+    readonly remedy: string,
+    options?: ErrorOptions,
+  ) {
+    super(`${problem}. Nothing was changed. ${remedy}`, options);
+  }
+}
+
 /**
  * Locks the data directory for this process and creates missing directories. The layout is etcd's: `member/wal` and `member/snap`. For
  * the files in them see `format.ts`.

@@ -4,7 +4,7 @@
  */
 import { assert, type FileSystem, type Logger } from '@kontiki/std';
 import { classify, type Format, isRefusal, REFUSALS } from './classify.js';
-import { DataDirError } from './data-dir.js';
+import { DataDirError, UnusableFilesError } from './data-dir.js';
 import { removeBlankDatabase } from './etcd-database.js';
 import { type Inventory, type Paths, readInventory } from './inventory.js';
 import { freeName, moveAll } from './move-files.js';
@@ -32,7 +32,7 @@ export function formatOf(inventory: Inventory): Format {
 
 function classifyOrRefuse(inventory: Inventory): Format | 'superseded' {
   const classification = classify(inventory);
-  if (isRefusal(classification)) throw new DataDirError(REFUSALS[classification](inventory));
+  if (isRefusal(classification)) throw new UnusableFilesError(...REFUSALS[classification](inventory));
   return classification;
 }
 

@@ -7,7 +7,7 @@
  */
 import type { FileSystem } from '@kontiki/std';
 
-const CORRUPT = 'corrupt';
+export const CORRUPT = 'corrupt';
 const REFUSED = 'refused.txt';
 const MAX_REASON_BYTES = 4096;
 

@@ -21,3 +21,14 @@ export const BEFORE_REPAIR = 'before-repair';
 export function isSegmentName(name: string, { logSuffix }: Names): boolean {
   return /^[0-9a-f]{16}-[0-9a-f]{16}(.*)$/.exec(name)?.[1] === logSuffix;
 }
+
+/** A file in a separate log directory while a restore writes it. No log has so many segments. */
+export const UNFINISHED_LOG_MARK: string = `${'f'.repeat(16)}-${'0'.repeat(16)}.wal`;
+
+/** The folders in `member/snap` and beside the log in which a conversion from etcd works. */
+export const STAGING = { snap: 'etcd-db.tmp', wal: 'etcd.tmp' } as const;
+
+/** Whether an interrupted restore left this name in a data directory. Earlier releases chose a random middle part. */
+export function isRestoreLeftover(name: string): boolean {
+  return /^member\.[^.]+\.tmp$/.test(name);
+}

@@ -2,15 +2,22 @@
  * Data directories of etcd and Kontiki. Both keep their data in `member`: see `layout/format.ts`.
  */
 
-import { type DirectoryLock, DirectoryLockedError, type FileSystem } from '@kontiki/std';
+import { type DirectoryLock, DirectoryLockedError, type FileSystem, type Logger } from '@kontiki/std';
 import { findLockHolder, nodeFileSystem } from '@kontiki/std/node';
 import { OfflineError } from '../errors.js';
 import { findEtcdLock } from '../etcd/etcd-lock.js';
 import { OccupiedError } from '../etcd/write-directory.js';
-import { DataDirError, type DataDirPaths, isDirectory as isDirectoryOn, listIfExists } from '../layout/data-dir.js';
+import {
+  DataDirError,
+  type DataDirPaths,
+  dataDirPaths,
+  isDirectory as isDirectoryOn,
+  listIfExists,
+} from '../layout/data-dir.js';
 import { isAnyDatabaseName } from '../layout/database-dirs.js';
 import { hasEtcdDatabase } from '../layout/etcd-database.js';
 import { findFormat, namesIn } from '../layout/format.js';
+import { type Command, checkMarkers, readMarkers } from '../layout/markers.js';
 import { lockMemberDirectory } from '../layout/member-lock.js';
 import { type Names, UPGRADE_MARK } from '../layout/names.js';
 import { nodeHost } from './host.js';
@@ -28,7 +35,10 @@ export async function findDataDirectory(path: string): Promise<DataDirectory> {
   const names = await listIfExists(nodeFileSystem, snap);
   for (const name of names.filter(isAnyDatabaseName))
     if (await isDirectory(`${snap}/${name}`)) return { kind: 'kontiki' };
-  throw new OfflineError('OFFLINE_NOT_FOUND', `stat ${database}: no such file or directory`);
+  // A procedure that did not finish may be the reason. A directory that cannot be read shows none.
+  const [marker] = await readMarkers(nodeFileSystem, dataDirPaths(path, undefined)).catch(() => []);
+  const reason = marker === undefined ? '' : `: ${marker.problem}. ${marker.remedy}`;
+  throw new OfflineError('OFFLINE_NOT_FOUND', `stat ${database}: no such file or directory${reason}`);
 }
 
 /** Whether `db` is of etcd, and no copy of Kontiki was put over it. @throws OfflineError `OFFLINE_CORRUPT` */
@@ -58,6 +68,16 @@ export async function findNames(fileSystem: FileSystem, paths: Pick<DataDirPaths
     'OFFLINE_CORRUPT',
     `${paths.snap}/${UPGRADE_MARK} is left from an upgrade or a rollback that did not finish: start and stop kontikid once, or repeat the rollback`,
   );
+}
+
+/** Warns of the markers of a directory, or refuses them. @throws OfflineError `OFFLINE_CORRUPT` */
+export function admitCommand(
+  fileSystem: FileSystem,
+  paths: DataDirPaths,
+  command: Command,
+  logger: Logger | undefined,
+): Promise<void> {
+  return checkMarkers(fileSystem, paths, command, logger).catch(throwAsCorrupt);
 }
 
 function throwAsCorrupt(error: unknown): never {

@@ -2,7 +2,7 @@ import { type CommandOptions, Meter } from '../progress.js';
 import { findDataDirectory } from './data-directory.js';
 import { nodeHost } from './host.js';
 import { rewriteDatabase } from './rewrite-database.js';
-import { openStoppedMember } from './stopped-member.js';
+import { withStoppedMember } from './stopped-member.js';
 
 export interface DefragmentOptions extends CommandOptions {
   /** The directory of a stopped etcd or Kontiki. */
@@ -24,7 +24,7 @@ export interface DefragmentResult {
  * @throws OfflineError `OFFLINE_NOT_FOUND`, `OFFLINE_IN_USE`, `OFFLINE_CORRUPT`
  */
 export async function defragment(options: DefragmentOptions): Promise<DefragmentResult> {
-  const { dataDirectory, walDirectory } = options;
+  const { dataDirectory } = options;
   const onStart = (sizeBytes: number): void =>
     options.onStart?.({ path: `${dataDirectory}/member/snap/db`, sizeBytes });
   if ((await findDataDirectory(dataDirectory)).kind === 'etcd') {
@@ -34,15 +34,12 @@ export async function defragment(options: DefragmentOptions): Promise<Defragment
     }))!;
     return { sizeBytesBefore: sizes.before, sizeBytesAfter: sizes.after };
   }
-  const { backend, close } = await openStoppedMember(dataDirectory, walDirectory);
-  try {
+  return withStoppedMember('rewrite', options, async ({ backend }) => {
     const sizeBytesBefore = backend.sizeBytes();
     onStart(sizeBytesBefore);
     const meter = new Meter(options, 'write', backend.sizeInUseBytes());
     await backend.defragment();
     meter.finish();
     return { sizeBytesBefore, sizeBytesAfter: backend.sizeBytes() };
-  } finally {
-    await close();
-  }
+  });
 }

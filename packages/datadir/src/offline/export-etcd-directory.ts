@@ -29,7 +29,7 @@ import { MembersTable } from '../tables/members.js';
 import { MetaTable } from '../tables/meta.js';
 import { explainWriting, findDataDirectory } from './data-directory.js';
 import { nodeHost } from './host.js';
-import { openStoppedMember, type StoppedMember } from './stopped-member.js';
+import { type StoppedMember, withStoppedMember } from './stopped-member.js';
 import { readStorageVersion, writeStorageVersion } from './storage-version.js';
 
 export interface ExportOptions extends CommandOptions {
@@ -82,12 +82,8 @@ export async function exportEtcdDirectory(options: ExportOptions): Promise<Expor
     throw explainWriting(error, { data: occupied, wal: occupied });
   };
   await checkVacant(nodeHost, { dataDirectory: to }).catch(explain);
-  const member = await openStoppedMember(from, fromWalDirectory);
-  try {
-    return await exportMember(member, to, version, options).catch(explain);
-  } finally {
-    await member.close();
-  }
+  const source = { dataDirectory: from, walDirectory: fromWalDirectory, logger: options.logger };
+  return withStoppedMember('export', source, (member) => exportMember(member, to, version, options).catch(explain));
 }
 
 async function exportMember(

@@ -11,8 +11,8 @@ export interface Finding {
   readonly remedy: string;
 }
 
-const REPLACE_MEMBER: string =
-  'If a majority of its cluster is healthy, rebuild this member ("member rebuild") and start it without its data; only if no other member has the data, restore a backup';
+export const REPLACE_MEMBER: string =
+  'If a majority of its cluster is healthy, rebuild this member ("member rebuild") and move its data directory away; only if no other member has the data, restore a backup';
 
 /** The database does not need the log, so it is the last resort. */
 export const REPLACE_LOG: string = `${REPLACE_MEMBER}, or the database alone if that is sound ("snapshot restore --skip-hash-check")`;
@@ -24,7 +24,7 @@ export const AFTER_CRASH: string =
 export class Findings {
   readonly #byPath = new Map<string, Finding>();
 
-  damaged(path: string, problem: string, remedy: string = REPLACE_MEMBER): void {
+  damaged(path: string, problem: string, remedy: string): void {
     if (this.#byPath.get(path)?.severity === 'damaged') return;
     this.#byPath.set(path, { path, severity: 'damaged', problem, remedy });
   }

@@ -5,7 +5,7 @@ import { type CommandOptions, Meter } from '../progress.js';
 import { findDataDirectory, findOwner, isDirectory, refuseLockedFile, refuseRunningEtcd } from './data-directory.js';
 import { hasDatabaseFiles } from './database-directory.js';
 import { type HashKvResult, hashHistory } from './hash-history.js';
-import { openStoppedMember } from './stopped-member.js';
+import { withStoppedMember } from './stopped-member.js';
 import { openStoredDatabase } from './stored-database.js';
 import { whileVerifying } from './while-verifying.js';
 
@@ -54,9 +54,7 @@ async function hashFile(path: string, options: HashKvOptions): Promise<HashKvRes
 }
 
 async function hashMember(path: string, options: HashKvOptions): Promise<HashKvResult> {
-  const member = await openStoppedMember(path, options.walDirectory);
-  try {
-    const { backend } = member;
+  return withStoppedMember('read', { ...options, dataDirectory: path }, async ({ backend }) => {
     const { scheduled = -1, finished = -1 } = readMarks(backend);
     return await hashHistory(
       {
@@ -72,7 +70,5 @@ async function hashMember(path: string, options: HashKvOptions): Promise<HashKvR
       },
       options.revision ?? 0,
     );
-  } finally {
-    await member.close();
-  }
+  });
 }

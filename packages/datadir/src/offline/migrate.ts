@@ -8,7 +8,7 @@ import type { CommandOptions } from '../progress.js';
 import { findDataDirectory } from './data-directory.js';
 import { nodeHost } from './host.js';
 import { rewriteDatabase } from './rewrite-database.js';
-import { openStoppedMember } from './stopped-member.js';
+import { withStoppedMember } from './stopped-member.js';
 import {
   isUnnamed,
   parseTargetVersion,
@@ -52,13 +52,10 @@ export async function migrate(options: MigrateOptions): Promise<MigrateResult> {
       return change(tables, to, options, async () => (await readEtcdLog(nodeFileSystem, walDirectory)).entries);
     });
   } else {
-    const { backend, log, close } = await openStoppedMember(dataDirectory, walDirectory);
-    try {
+    await withStoppedMember('rewrite', options, async ({ backend, log }) => {
       from = readStorageVersion(backend);
       await change(backend, to, options, async () => log.entries);
-    } finally {
-      await close();
-    }
+    });
   }
   return { from: printMinor(from), to: printMinor(to) };
 }

@@ -5,12 +5,11 @@ import { EMPTY_DATABASE, findReplayObstacle } from '../database/replay-database.
 import { OfflineError } from '../errors.js';
 import { type DataDirPaths, dataDirPaths } from '../layout/data-dir.js';
 import { isDatabaseName } from '../layout/database-dirs.js';
-import { readRefusalMark } from '../layout/marks.js';
 import { freeName } from '../layout/move-files.js';
 import { BEFORE_REPAIR, NAMES } from '../layout/names.js';
 import { REBUILD_OR_RESTORE } from '../layout/remedies.js';
 import { scanRetainedLog } from '../log/retained-log.js';
-import { findNames } from './data-directory.js';
+import { admitCommand, findNames } from './data-directory.js';
 import { type VerifyOptions, verifyFiles } from './verify-directory.js';
 import { whileLocked } from './while-locked.js';
 
@@ -36,12 +35,11 @@ export async function repairFiles(fileSystem: FileSystem, paths: DataDirPaths): 
     new OfflineError('OFFLINE_CORRUPT', `${reason}. Nothing was changed. ${remedy}`);
   const damage = (await verifyFiles(fileSystem, paths, {})).findings.filter(({ severity }) => severity === 'damaged');
   if (damage.length === 0) return { kind: 'not needed' };
+  await admitCommand(fileSystem, paths, 'repair', undefined);
   if ((await findNames(fileSystem, paths)) !== NAMES)
     throw refusal(`${paths.root} has the format of etcd or of an earlier release`);
   const other = damage.find(({ path }) => !path.startsWith(`${snap}/`));
   if (other !== undefined) throw refusal(other.problem, other.remedy);
-  const finding = await readRefusalMark(fileSystem, snap);
-  if (finding !== undefined) throw refusal(`the member refuses its log too: ${finding}`);
 
   const retained = await scanRetainedLog({ fileSystem, directory: wal });
   const databases = (await fileSystem.list(snap)).filter((name) => isDatabaseName(name));

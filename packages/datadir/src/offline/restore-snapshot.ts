@@ -105,7 +105,9 @@ export async function restoreOn(host: Host, options: RestoreOptions): Promise<Re
     'snap-dir': `${dataDirectory}/member/snap`,
   };
   const { opened } = options;
-  const database = await (opened === undefined ? openStoredDatabase(host.fileSystem, file) : DatabaseFile.of(opened));
+  const database = await (opened === undefined
+    ? openStoredDatabase(host.fileSystem, file, logger)
+    : DatabaseFile.of(opened));
   logger.info('restoring snapshot', about);
   try {
     const mustVerify = options.skipHashCheck !== true;

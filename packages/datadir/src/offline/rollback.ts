@@ -5,13 +5,11 @@ import { nodeFileSystem, systemClock } from '@kontiki/std/node';
 import type { DatabaseDependencies } from '../database/find-database.js';
 import { findMember } from '../database/find-member.js';
 import { OfflineError } from '../errors.js';
-import { migrationPaths } from '../etcd/migration-switch.js';
-import { DataDirError, type DataDirPaths, dataDirPaths } from '../layout/data-dir.js';
+import { type DataDirError, type DataDirPaths, dataDirPaths } from '../layout/data-dir.js';
 import { downgradeFormat, formatOf, missingLog, namesIn, upgradeFormat } from '../layout/format.js';
 import { readInventory } from '../layout/inventory.js';
-import { readRefusalMark, refusalMarkIn } from '../layout/marks.js';
+import { checkMarkers } from '../layout/markers.js';
 import type { Names } from '../layout/names.js';
-import { intentPath } from '../layout/rejoin.js';
 import type { Rows } from '../tables/meta.js';
 import { whileLocked } from './while-locked.js';
 
@@ -64,17 +62,7 @@ export async function rollBackFiles(
   name?: string,
 ): Promise<1 | 2> {
   const { fileSystem } = dependencies;
-  const { snap, wal } = migrationPaths(paths);
-  for (const path of [snap.staging, wal.staging, intentPath(paths.root)]) {
-    if (!(await fileSystem.exists(path))) continue;
-    throw new DataDirError(`${path} is left from an unfinished conversion or rebuild: start and stop kontikid once`);
-  }
-  if ((await readRefusalMark(fileSystem, paths.snap)) !== undefined) {
-    throw new DataDirError(
-      `${refusalMarkIn(paths.snap)} says that this member must not serve its data, and an earlier release would ` +
-        'ignore that: start kontikid, and follow its advice first',
-    );
-  }
+  await checkMarkers(fileSystem, paths, 'rollback', dependencies.logger);
   const inventory = await readInventory(fileSystem, paths);
   const format = formatOf(inventory);
   const { earlier, current } = inventory;

@@ -40,7 +40,9 @@ export async function snapshotStatus(
 ): Promise<SnapshotStatus> {
   const { opened } = options;
   if (opened === undefined) await refuseLockedFile(file);
-  const database = await (opened === undefined ? openStoredDatabase(nodeFileSystem, file) : DatabaseFile.of(opened));
+  const database = await (opened === undefined
+    ? openStoredDatabase(nodeFileSystem, file, options.logger)
+    : DatabaseFile.of(opened));
   try {
     const read = (): Promise<SnapshotStatus> => readStatus(database, options);
     // The check comes last, when it has little left to read. Its error replaces others, since it says where the damage is.

@@ -1,66 +1,55 @@
 /*
  * The data of a stopped Kontiki member: its log, which is only read, and its database, opened as the server opens it.
  */
+
 import type { Backend } from '@kontiki/mvcc';
 import { findFileBackend } from '@kontiki/mvcc/files';
-import { type DirectoryLock, noopLogger } from '@kontiki/std';
-import { nodeFileSystem, stayAlive, systemClock } from '@kontiki/std/node';
+import { type Logger, noopLogger } from '@kontiki/std';
+import { nodeFileSystem, systemClock } from '@kontiki/std/node';
 import { readWal, WalError, type WalRecord } from '@kontiki/wal';
 import { type DatabaseDependencies, findDatabase } from '../database/find-database.js';
 import { OfflineError } from '../errors.js';
+import { dataDirPaths } from '../layout/data-dir.js';
+import type { Command } from '../layout/markers.js';
 import type { Names } from '../layout/names.js';
 import { type RecoveredRaftLog, recoverRaftLog } from '../log/raft-log.js';
 import { checkRecord, decodeEntry, decodeSnapshotMark, ENTRY, SNAPSHOT } from '../log/raft-records.js';
-import { findNames, isDirectory, lockDirectory } from './data-directory.js';
-import { nodeHost } from './host.js';
+import { admitCommand, findNames, isDirectory } from './data-directory.js';
+import { whileLocked } from './while-locked.js';
 
 export interface StoppedMember {
   readonly log: RecoveredRaftLog;
   readonly backend: Backend;
-  /** Closes the files and releases the locks, which keep a server from starting. */
-  close(): Promise<void>;
+}
+
+interface StoppedMemberOptions {
+  readonly dataDirectory: string;
+  /** Where the log is, when it is not in the data directory. */
+  readonly walDirectory?: string | undefined;
+  readonly logger?: Logger | undefined;
 }
 
 /**
- * @param walDirectory  where the log is, when it is not in the data directory
+ * Runs `work` on a member, which cannot start meanwhile.
  * @throws OfflineError `OFFLINE_IN_USE`, `OFFLINE_NOT_FOUND`, `OFFLINE_CORRUPT`
  */
-export async function openStoppedMember(
-  dataDirectory: string,
-  walDirectory: string = `${dataDirectory}/member/wal`,
-): Promise<StoppedMember> {
-  const snap = `${dataDirectory}/member/snap`;
-  const locks: DirectoryLock[] = [];
-  const end = stayAlive();
-  const release = async (): Promise<void> => {
-    end();
-    for (const lock of locks.splice(0).reverse()) await lock.release();
-  };
-  try {
-    locks.push(await lockDirectory(dataDirectory));
-    if (!(await isDirectory(walDirectory))) {
+export function withStoppedMember<T>(
+  command: Command,
+  { dataDirectory, walDirectory, logger }: StoppedMemberOptions,
+  work: (member: StoppedMember) => Promise<T>,
+): Promise<T> {
+  const paths = dataDirPaths(dataDirectory, walDirectory);
+  const { snap, wal } = paths;
+  return whileLocked(paths, async () => {
+    if (!(await isDirectory(wal))) {
       const remedy = 'if the server was started with --wal-dir, it is needed here, too';
-      throw new OfflineError('OFFLINE_NOT_FOUND', `open ${walDirectory}: no such file or directory: ${remedy}`);
+      throw new OfflineError('OFFLINE_NOT_FOUND', `open ${wal}: no such file or directory: ${remedy}`);
     }
-    locks.push(await lockDirectory(walDirectory));
-    const names = await findNames(nodeFileSystem, { snap, wal: walDirectory });
-    const { log, backend } = await openDatabase(snap, walDirectory, await readLog(walDirectory, names), names);
-    return {
-      log,
-      backend,
-      async close() {
-        try {
-          await backend.close();
-        } finally {
-          await release();
-          for (const directory of [dataDirectory, walDirectory]) await nodeHost.adoptOwner(directory);
-        }
-      },
-    };
-  } catch (error) {
-    await release();
-    throw error;
-  }
+    await admitCommand(nodeFileSystem, paths, command, logger);
+    const names = await findNames(nodeFileSystem, paths);
+    const member = await openDatabase(snap, wal, await readLog(wal, names), names);
+    return work(member).finally(() => member.backend.close());
+  });
 }
 
 /** Holds the entries after the last snapshot only: the segments before them may be large. */
@@ -88,7 +77,7 @@ async function openDatabase(
   wal: string,
   written: RecoveredRaftLog,
   names: Names,
-): Promise<Omit<StoppedMember, 'close'>> {
+): Promise<StoppedMember> {
   const dependencies: DatabaseDependencies = {
     fileSystem: nodeFileSystem,
     logger: () => noopLogger,

@@ -2,14 +2,14 @@
  * A database that commands read without its log: a file of etcd, or the directory of a Kontiki member, in its place or copied.
  */
 import type { Records } from '@kontiki/mvcc';
-import type { FileSystem } from '@kontiki/std';
+import type { FileSystem, Logger } from '@kontiki/std';
 import type { DatabaseContent } from '../etcd/small-tables.js';
-import { isDirectory } from '../layout/data-dir.js';
+import { dataDirPaths, isDirectory } from '../layout/data-dir.js';
 import { listDatabases } from '../layout/database-dirs.js';
 import { NAMES } from '../layout/names.js';
 import type { CommandOptions, Phase } from '../progress.js';
 import { DatabaseFile } from '../snapshot/database-file.js';
-import { findNames, findOwner, isEtcdValid, refuseRunningMember } from './data-directory.js';
+import { admitCommand, findNames, findOwner, isEtcdValid, refuseRunningMember } from './data-directory.js';
 import { DatabaseDirectory } from './database-directory.js';
 
 /** All methods throw OfflineError `OFFLINE_CORRUPT`. */
@@ -27,9 +27,16 @@ export interface StoredDatabase {
 }
 
 /** @throws OfflineError `OFFLINE_NOT_FOUND`, `OFFLINE_IN_USE`, `OFFLINE_CORRUPT` */
-export async function openStoredDatabase(fileSystem: FileSystem, path: string): Promise<StoredDatabase> {
+export async function openStoredDatabase(
+  fileSystem: FileSystem,
+  path: string,
+  logger?: Logger,
+): Promise<StoredDatabase> {
   const owner = await findOwner(path);
-  if (owner !== undefined) await refuseRunningMember(owner);
+  if (owner !== undefined) {
+    await refuseRunningMember(owner);
+    await admitCommand(fileSystem, dataDirPaths(owner, undefined), 'read', logger);
+  }
   const newest = await newestFor(fileSystem, path);
   if (await isDirectory(fileSystem, newest)) return DatabaseDirectory.open(fileSystem, newest);
   return DatabaseFile.open(fileSystem, path);

@@ -10,7 +10,7 @@ import type { Names } from '../layout/names.js';
 import { canContinue, fitLog } from '../log/fit-log.js';
 import { DatabaseFile } from '../snapshot/database-file.js';
 import { appliedIn, type Rows } from '../tables/meta.js';
-import { AFTER_CRASH, type Findings, REPLACE_LOG } from './findings.js';
+import { AFTER_CRASH, type Findings, REPLACE_LOG, REPLACE_MEMBER } from './findings.js';
 import type { VerifiedLog } from './verify-log.js';
 
 /** The database that a start would use. */
@@ -64,7 +64,7 @@ export async function verifyKontikiDatabases(
     for (const { kind, file, message } of database.problems) {
       const problem = message.replace(/[.:] (Put|[Rr]estore) .*$/, '');
       if (isUsable && database !== inUse) findings.repairable(file, problem, UNUSED);
-      else if (kind === 'corrupt') findings.damaged(file, problem);
+      else if (kind === 'corrupt') findings.damaged(file, problem, REPLACE_MEMBER);
       else findings.repairable(file, problem, kind === 'torn' ? AFTER_CRASH : CACHE);
     }
   }
@@ -72,7 +72,7 @@ export async function verifyKontikiDatabases(
     const path = `${snap}/${names.database}`;
     if (log?.base === 0 || (await log?.isReplayable(snap, EMPTY_DATABASE)))
       findings.repairable(path, `${path} is missing`, 'The next start builds it again from the log');
-    else findings.damaged(path, `${path} is missing`);
+    else findings.damaged(path, `${path} is missing`, REPLACE_MEMBER);
   }
   // One that cannot be opened may be the later one.
   return isUsable || candidates.every(({ applied }) => applied >= 0) ? inUse : undefined;
@@ -113,8 +113,9 @@ export async function verifyTogether(
   } else if (applied < base) {
     const problem = `${path} has applied entry ${applied}, but the log begins behind ${base}`;
     if (tables !== undefined && (await isReplayable(snap, tables))) findings.repairable(path, problem, REPLAYED);
-    else findings.damaged(path, `${problem}: its last file is cut short, older or missing`);
-  } else if (!fits) findings.damaged(path, `${path} and the log have different entries at index ${applied}`);
+    else findings.damaged(path, `${problem}: its last file is cut short, older or missing`, REPLACE_MEMBER);
+  } else if (!fits)
+    findings.damaged(path, `${path} and the log have different entries at index ${applied}`, REPLACE_MEMBER);
 }
 
 function ignoreRefusal(error: unknown): undefined {
@@ -133,7 +134,7 @@ async function verifyFile(
     return { path, tables, applied: appliedIn(tables).index };
   } catch (error) {
     if (!(error instanceof OfflineError)) throw error;
-    findings.damaged(path, `${path} is damaged: ${((error.cause ?? error) as Error).message}`);
+    findings.damaged(path, `${path} is damaged: ${((error.cause ?? error) as Error).message}`, REPLACE_MEMBER);
     return undefined;
   } finally {
     await file.close();

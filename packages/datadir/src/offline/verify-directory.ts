@@ -2,27 +2,24 @@ import type { FileSystem } from '@kontiki/std';
 import { nodeFileSystem, stayAlive } from '@kontiki/std/node';
 import { OfflineError } from '../errors.js';
 import { checkNotFoundedBeside } from '../etcd/leftovers.js';
-import { migrationPaths } from '../etcd/migration-switch.js';
 import { hasReplacedDatabase, openReplacedDatabase } from '../etcd/replaced-database.js';
-import { isRestoreLeftover, UNFINISHED_LOG_MARK } from '../etcd/write-directory.js';
 import {
-  DataDirError,
   type DataDirPaths,
   dataDirPaths,
   isDirectory,
   isFile,
   listIfExists,
+  UnusableFilesError,
   withoutEndSlash,
 } from '../layout/data-dir.js';
 import { isDatabaseName } from '../layout/database-dirs.js';
 import { findFormat, namesIn } from '../layout/format.js';
-import { readCorruptionMark, readRefusalMark, refusalMarkIn } from '../layout/marks.js';
-import { isSegmentName, NAMES, type Names, UPGRADE_MARK } from '../layout/names.js';
-import { intentPath } from '../layout/rejoin.js';
+import { isUnfinished, MARKER_POLICY, readMarkers } from '../layout/markers.js';
+import { isSegmentName, NAMES, type Names } from '../layout/names.js';
 import { type CommandOptions, Meter, meteredFiles } from '../progress.js';
 import { withReads } from '../read-only-files.js';
 import { refuseRunningEtcd, refuseRunningMember } from './data-directory.js';
-import { type Finding, Findings, REPLACE_LOG } from './findings.js';
+import { type Finding, Findings, REPLACE_LOG, REPLACE_MEMBER } from './findings.js';
 import { verifyEtcdDatabase, verifyKontikiDatabases, verifyTogether } from './verify-databases.js';
 import { verifyLog } from './verify-log.js';
 
@@ -84,9 +81,8 @@ export async function verifyFiles(
   const { root, snap, wal } = paths;
   const findings = new Findings();
   await checkNotFoundedBeside(disk, paths).catch((error: unknown) => {
-    if (!(error instanceof DataDirError)) throw error;
-    const [problem, remedy] = error.message.split('. Nothing was changed. ');
-    findings.damaged(`${snap}/db`, problem!, remedy);
+    if (!(error instanceof UnusableFilesError)) throw error;
+    findings.damaged(`${snap}/db`, error.problem, error.remedy);
   });
   const replaced = await verifyReplaced(disk, paths, findings);
   const names = replaced ? NAMES : await checkFormat(disk, paths, findings);
@@ -96,7 +92,18 @@ export async function verifyFiles(
   const sum = (part: string): number =>
     [...sizes].reduce((bytes, [path, size]) => bytes + (path.endsWith(part) ? size : 0), 0);
   const about = { format, files: sizes.size, sizeBytes: sum('') } as const;
-  if ((await findInterruption(disk, paths, findings)) || replaced === 'starts')
+  const markers = await readMarkers(disk, paths);
+  for (const marker of markers) {
+    const { kind, path, problem, remedy } = marker;
+    // The mark is about the database that a file has replaced.
+    if (kind === 'corrupt' && (isEtcd || replaced === 'starts')) continue;
+    findings[MARKER_POLICY[kind].verify](
+      path,
+      isUnfinished(marker) ? `${problem}, so nothing else was checked` : problem,
+      remedy,
+    );
+  }
+  if (markers.some(isUnfinished) || replaced === 'starts')
     return { ...about, findings: findings.all(), member: undefined };
   if (sizes.size === 0)
     throw new OfflineError('OFFLINE_NOT_FOUND', `${root} is no data directory: ${snap}/db is missing`);
@@ -112,15 +119,9 @@ export async function verifyFiles(
   const log = isLogPresent ? await verifyLog(fileSystem, wal, format, names, findings) : undefined;
   const verifyDatabase = format === 'etcd' ? verifyEtcdDatabase : verifyKontikiDatabases;
   const isSnapPresent = await disk.exists(snap);
-  if (!isSnapPresent) findings.damaged(snap, `${snap} is missing`);
+  if (!isSnapPresent) findings.damaged(snap, `${snap} is missing`, REPLACE_MEMBER);
   const database = isSnapPresent ? await verifyDatabase(fileSystem, snap, log, findings, names) : undefined;
   if (log !== undefined && database !== undefined) await verifyTogether(log, snap, database, findings);
-  const reason = format === 'kontiki' ? await readCorruptionMark(disk, snap) : undefined;
-  if (reason !== undefined)
-    findings.damaged(`${snap}/corrupt`, `${snap}/corrupt says that the data is corrupt: ${reason}`);
-  const refusal = await readRefusalMark(disk, snap);
-  if (refusal !== undefined)
-    findings.damaged(refusalMarkIn(snap), `${refusalMarkIn(snap)} keeps the member from starting: ${refusal}`);
   meter.finish();
 
   if (String([...sizes]) !== String([...(await sizesOfFiles(disk, paths, names))])) {
@@ -128,7 +129,16 @@ export async function verifyFiles(
   }
   const { nodeId: id = 0n, clusterId = 0n } = log?.log.metadata ?? {};
   const member = log && database && { id, clusterId, appliedIndex: database.applied, lastIndex: log.last };
-  return { ...about, findings: findings.all(), member };
+  // Other damage must not lead the operator to replace what may be the only current data.
+  const refusal = markers.find(({ kind }) => kind === 'refused');
+  const all = findings
+    .all()
+    .map((finding) =>
+      refusal === undefined || finding.path === refusal.path
+        ? finding
+        : { ...finding, remedy: `Follow the advice for ${refusal.path} first. ${finding.remedy}` },
+    );
+  return { ...about, findings: all, member };
 }
 
 /** Checks a database file beside the log of Kontiki. @returns undefined if there is none */
@@ -146,9 +156,8 @@ async function verifyReplaced(
     findings.repairable(path, problem, 'It fits the log. The next start makes it the database');
     return 'starts';
   } catch (error) {
-    if (!(error instanceof DataDirError)) throw error;
-    const [reason, remedy] = error.message.split('. Nothing was changed. ');
-    findings.damaged(path, `${problem}: ${reason}`, remedy);
+    if (!(error instanceof UnusableFilesError)) throw error;
+    findings.damaged(path, `${problem}: ${error.problem}`, error.remedy);
     return 'refused';
   }
 }
@@ -157,38 +166,10 @@ async function verifyReplaced(
 async function checkFormat(disk: FileSystem, paths: DataDirPaths, findings: Findings): Promise<Names> {
   const path = `${paths.snap}/db`;
   const format = await findFormat(disk, paths).catch((error: unknown) => {
-    if (!(error instanceof DataDirError)) throw error;
-    const [problem, remedy] = error.message.split('. Nothing was changed. ');
-    findings.damaged(path, problem!, remedy);
+    if (!(error instanceof UnusableFilesError)) throw error;
+    findings.damaged(path, error.problem, error.remedy);
   });
   return format === undefined ? NAMES : namesIn(format);
-}
-
-/** Reports a restore, conversion or rebuild that did not finish. @returns whether there is one: the files are not in their places then */
-async function findInterruption(disk: FileSystem, paths: DataDirPaths, findings: Findings): Promise<boolean> {
-  const { root, wal } = paths;
-  const before = findings.all().length;
-  const names = await disk.list(root);
-  const hasMember = (await listIfExists(disk, paths.snap)).length > 0;
-  const restores = hasMember ? [] : names.filter(isRestoreLeftover).map((name) => `${root}/${name}`);
-  const { snap: ofDatabase, wal: ofLog } = migrationPaths(paths);
-  const conversions = [
-    ofDatabase.staging,
-    ofLog.staging,
-    `${paths.snap}/${UPGRADE_MARK}`,
-    ...(hasMember ? [] : [`${root}/member.new`]),
-  ];
-  for (const path of [...restores, `${wal}/${UNFINISHED_LOG_MARK}`]) {
-    if (!(await disk.exists(path))) continue;
-    findings.damaged(path, `${path} is left from a restore that did not finish`, 'Run the restore again');
-  }
-  for (const path of [...conversions, intentPath(root)]) {
-    if (!(await disk.exists(path))) continue;
-    const procedure = conversions.includes(path) ? 'conversion' : 'rebuild';
-    const problem = `${path} is left from a ${procedure} that did not finish, so nothing else was checked`;
-    findings.repairable(path, problem, 'The next start finishes it');
-  }
-  return findings.all().length > before;
 }
 
 /** By path, for the files that are checked. */
@@ -219,7 +200,11 @@ function withReportedErrors(fileSystem: FileSystem, findings: Findings): FileSys
   return withReads(fileSystem, (file, buffer, position) =>
     file.read(buffer, position).catch(async (error: NodeJS.ErrnoException) => {
       if (error.code !== 'EIO') throw error;
-      findings.damaged(file.path, `${file.path} cannot be read behind byte ${position}: the disk reports an error`);
+      findings.damaged(
+        file.path,
+        `${file.path} cannot be read behind byte ${position}: the disk reports an error`,
+        REPLACE_MEMBER,
+      );
       buffer.fill(0);
       return Math.max(0, Math.min(buffer.length, (await file.size()) - position));
     }),

@@ -130,7 +130,7 @@ describe('a rollback to format 1', () => {
     ['has a database of etcd', () => [asEtcd(late!, lateSnapshot)], undefined],
     ['/log has no log', () => [early!], '/log'],
     [
-      'unfinished conversion or rebuild',
+      'a rebuild that did not finish',
       () => [early!, new Map([['/data/member/rejoin.json', new Uint8Array(1)]])],
       undefined,
     ],
