@@ -1,6 +1,7 @@
 /*
  * What the error of a call says about the server that got it.
  */
+import { AT_MEMORY_BUDGET, NOT_SERVING_YET } from '@kontiki/daemon/grpc';
 import { GrpcCallError, StatusCode } from '@kontiki/grpc/client';
 import { errors } from '@kontiki/proto';
 
@@ -23,7 +24,7 @@ export function isFromLearner({ message }: GrpcCallError): boolean {
 
 /** The server is still joining or catching up, and has not processed the call. */
 export function isNotServingYet({ message }: GrpcCallError): boolean {
-  return message.startsWith('etcdserver: this member does not serve clients yet');
+  return message.startsWith(`etcdserver: ${NOT_SERVING_YET}`);
 }
 
 /** The proxy has taken back a call that was waiting for a handshake. The handshake goes on. */
@@ -40,7 +41,7 @@ export function isWithoutLeader({ message }: GrpcCallError): boolean {
 
 /** The disk or the memory of this server is full, or the database of all. The write may have been applied. */
 export function isWithoutSpace({ message }: GrpcCallError): boolean {
-  return message === NoSpace.message || message.startsWith('the member is at its memory budget');
+  return message === NoSpace.message || message.startsWith(AT_MEMORY_BUDGET);
 }
 
 /** Whether the cause may be the server instead of the request. Clients cancel calls that take too long. */

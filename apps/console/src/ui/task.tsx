@@ -1,4 +1,4 @@
-import { TransferError } from '@kontiki/transfer';
+import { isServerError, TransferError } from '@kontiki/transfer';
 import type { JSX } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import { Code, GatewayError } from '../api/gateway.js';
@@ -62,11 +62,11 @@ function explanationOf(error: Error): string | undefined {
   if (error instanceof TransferError)
     return t(error.code.startsWith('transfer.export') ? 'export.refused' : 'import.refused');
   if (!(error instanceof GatewayError)) return undefined;
-  if (error.message.startsWith('CommonName of client')) return t('error.certificate');
+  if (isServerError(error, 'CertificateAtGateway')) return t('error.certificate');
   if (error.code === Code.Unavailable)
     return t(/^etcdserver:/.test(error.message) ? 'error.cluster' : 'error.unavailable');
   if (error.code === Code.PermissionDenied) return t('error.permission');
-  if (/compacted/.test(error.message)) return t('error.compacted');
-  if (/space exceeded/.test(error.message)) return t('error.space');
+  if (isServerError(error, 'Compacted')) return t('error.compacted');
+  if (isServerError(error, 'NoSpace')) return t('error.space');
   return undefined;
 }

@@ -1,33 +1,17 @@
-import { request as requestTls } from 'node:https';
-import { systemResolver } from '@kontiki/std/node';
-import { httpTargetOf } from './endpoint-url.js';
+import { endpointUrl } from './endpoint-url.js';
+import { get } from './http.js';
 import type { Settings } from './settings.js';
-
-const { request: requestPlain } = process.getBuiltinModule('node:http');
 
 /** The metrics of a server by their names; those with labels added up, and each as `name{labels}` too. */
 export type Metrics = ReadonlyMap<string, number>;
 
 /** @throws Error when the endpoint has no metrics for us */
 export async function fetchMetrics(endpoint: string, tls: Settings['tls'], timeoutMs?: number): Promise<Metrics> {
-  const { origin, isTls, socketPath } = httpTargetOf(endpoint, tls !== undefined);
-  const url = `${origin}/metrics`;
-  const signal = timeoutMs === undefined ? undefined : AbortSignal.timeout(timeoutMs);
-  const { lookup } = systemResolver;
-  const text = await new Promise<string>((resolve, reject) => {
-    const request = isTls
-      ? requestTls(url, { ...tls?.(), defaultPort: 443, socketPath, signal, lookup })
-      : requestPlain(url, { socketPath, signal, lookup });
-    request.on('error', reject);
-    request.on('response', (response) => {
-      const chunks: Buffer[] = [];
-      response.on('data', (chunk: Buffer) => chunks.push(chunk));
-      response.on('end', () => resolve(Buffer.concat(chunks).toString()));
-      response.on('error', reject);
-    });
-    request.end();
-  });
-  return parseMetrics(text);
+  const url = endpointUrl(endpoint, tls !== undefined);
+  const deadline = timeoutMs === undefined ? {} : { signal: AbortSignal.timeout(timeoutMs) };
+  const { body, failure } = await get(url, '/metrics', /^(https|unixs):/.test(url) ? tls?.() : undefined, deadline);
+  if (body === undefined) throw new Error(failure?.message);
+  return parseMetrics(body);
 }
 
 export function parseMetrics(text: string): Metrics {

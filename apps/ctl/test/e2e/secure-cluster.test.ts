@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import type { Diagnosis } from '@kontiki/diagnosis';
 import { Client, findKontiki, freePorts, ok } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
-import { get } from '../../src/commands/doctor/http.js';
+import { get } from '../../src/session/http.js';
 import { Workbench } from '../certificates/workbench.js';
 
 const bench = new Workbench();

@@ -1,4 +1,4 @@
-import { RpcError } from '@kontiki/daemon/grpc';
+import { AT_MEMORY_BUDGET, RpcError } from '@kontiki/daemon/grpc';
 import { errors } from '@kontiki/proto';
 import { fromLatin1 } from '@kontiki/std';
 
@@ -6,14 +6,14 @@ import { fromLatin1 } from '@kontiki/std';
 export function lackOfMemory(memory: { recordRefusal(): string }): RpcError {
   return new RpcError(
     errors.GrpcCode.ResourceExhausted,
-    `the member is at its memory budget: ${memory.recordRefusal()}, or give it more memory`,
+    `${AT_MEMORY_BUDGET}: ${memory.recordRefusal()}, or give it more memory`,
   );
 }
 
 export function tooManyDeletes(keys: number, maxKeys: number): RpcError {
   return new RpcError(
     errors.GrpcCode.ResourceExhausted,
-    `the member is at its memory budget, and has no room to delete ${keys} keys at once: ` +
+    `${AT_MEMORY_BUDGET}, and has no room to delete ${keys} keys at once: ` +
       `delete at most ${maxKeys} at a time and compact in between, or give all members more memory`,
   );
 }

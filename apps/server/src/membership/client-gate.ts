@@ -1,3 +1,4 @@
+import { NOT_SERVING_YET } from '@kontiki/daemon/grpc';
 import { Deferred, type Logger } from '@kontiki/std';
 
 /** What a member waits for in each state in which it serves no clients. */
@@ -99,7 +100,7 @@ export class ClientGate {
   /** Why clients are not served; `undefined` if they are. */
   get refusal(): string | undefined {
     const state = this.#state;
-    return state === 'serving' ? undefined : `this member does not serve clients yet (${state}): ${WAITING_FOR[state]}`;
+    return state === 'serving' ? undefined : `${NOT_SERVING_YET} (${state}): ${WAITING_FOR[state]}`;
   }
 
   /** Calls `listener` whenever the gate closes again. */

@@ -9,5 +9,6 @@ export {
   needsBuiltinEngine,
 } from './engine.js';
 export { decode, encode, joinIfMany } from './message.js';
+export { AT_MEMORY_BUDGET, NOT_SERVING_YET } from './refusal-texts.js';
 export { RpcError } from './rpc-error.js';
 export { unknownPath } from './unknown-path.js';

@@ -1,7 +1,9 @@
 /* Finds out from earlier revisions whether a request without a response was applied before others changed its keys. */
+
 import type { Key } from '../bytes.js';
 import type { Store, StoredKey } from '../store.js';
 import { type ActionOptions, keysOf, type Step } from './plan.js';
+import { isServerError } from './refusals.js';
 import { readKeys } from './selection.js';
 
 /** A transaction has one revision. Further candidates are those of other clients, or of other transactions. */
@@ -30,7 +32,7 @@ export async function findTaken(
   const taken = new Map<Step, number>();
   for (const revision of [...candidates].slice(0, MAX_CANDIDATES)) {
     const then = await readKeys(store, [...open].flatMap(keysOf), { ...options, revision }).catch((error: Error) => {
-      if (!/compacted/.test(error.message)) throw error;
+      if (!isServerError(error, 'Compacted')) throw error;
     });
     for (const step of open) {
       if (!then || !isTakenAt(step, revision, then)) continue;

@@ -10,9 +10,26 @@ export function isRefusal(message: string): boolean {
   return REFUSED.test(message);
 }
 
+/** Parts of the server's messages. This package runs in browsers and imports no other, so a test compares them with their source. */
+const TEXTS = {
+  Compacted: 'compacted',
+  NoSpace: 'space exceeded',
+  PermissionDenied: 'permission denied',
+  RequestTooLarge: 'request is too large',
+  TooManyOps: 'too many operations',
+  CertificateAtGateway: 'CommonName of client',
+} as const;
+
+/** Whether a request has failed with this error of the server. */
+export function isServerError(error: unknown, name: keyof typeof TEXTS): boolean {
+  return error instanceof Error && error.message.includes(TEXTS[name]);
+}
+
 /** The limit that a request has exceeded, if a smaller request may succeed. etcd does not tell its limits in advance. */
 export function exceededLimitOf(error: unknown): 'maxTxnOps' | 'maxRequestBytes' | undefined {
   const message = error instanceof Error ? error.message : '';
-  if (message.includes('too many operations')) return 'maxTxnOps';
-  return /request is too large|message larger than max/.test(message) ? 'maxRequestBytes' : undefined;
+  if (isServerError(error, 'TooManyOps')) return 'maxTxnOps';
+  return isServerError(error, 'RequestTooLarge') || message.includes('message larger than max')
+    ? 'maxRequestBytes'
+    : undefined;
 }

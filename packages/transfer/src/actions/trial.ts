@@ -1,8 +1,10 @@
 /* Transactions whose conditions never hold. A server checks their size and permissions like those of any other. */
+
 import { nameOf } from '../entries.js';
 import { TransferError } from '../messages.js';
 import type { Store, Transaction } from '../store.js';
 import { type ActionOptions, batchesOf, type Limits, type Step, transactionOf } from './plan.js';
+import { isServerError } from './refusals.js';
 
 /** No key has it as its modification revision. */
 const NEVER = -1;
@@ -21,7 +23,7 @@ export function trialOf(
 
 /** Whether the server has refused a request for want of a permission. */
 export function isDenial(error: unknown): boolean {
-  return error instanceof Error && error.message.includes('permission denied');
+  return isServerError(error, 'PermissionDenied');
 }
 
 /**

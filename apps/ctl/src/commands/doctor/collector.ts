@@ -1,9 +1,9 @@
 import { setMaxListeners } from 'node:events';
 import type { EndpointFacts, Failure, PeerFacts, Sample, StoredMember } from '@kontiki/diagnosis';
 import { endpointUrl } from '../../session/endpoint-url.js';
+import type { Deadline } from '../../session/http.js';
 import type { Settings } from '../../session/settings.js';
 import { EndpointReader } from './endpoint-reader.js';
-import type { Deadline } from './http.js';
 import { readPeer } from './read-peer.js';
 
 /** A hash reads the whole database, which must not burden a cluster that is already in trouble. */

@@ -9,9 +9,9 @@ import {
 import { type DeepPartial, kontiki, type MethodDefinition, rpc } from '@kontiki/proto';
 import { Log } from '../../log.js';
 import { failedWith, isServerError } from '../../session/error-kinds.js';
+import { type Deadline, get } from '../../session/http.js';
 import { Session } from '../../session/session.js';
 import type { Settings } from '../../session/settings.js';
-import { type Deadline, get } from './http.js';
 import { commandLineFacts, metricsFacts, versionFacts } from './http-facts.js';
 import { readQuotas } from './quota-facts.js';
 import { parseMembership } from './read-peer.js';

@@ -2,9 +2,9 @@
  * What a member tells over HTTP, without a login or a quorum.
  */
 import type { Histogram, ServerFacts } from '@kontiki/diagnosis';
+import { type HttpResult, parseJson } from '../../session/http.js';
 import { parseMetrics, seriesOf } from '../../session/metrics.js';
 import { memberMetricsOf } from '../certificates/member-metrics.js';
-import { type HttpResult, parseJson } from './http.js';
 
 /** @returns `undefined` if these are not the metrics of a member */
 export function metricsFacts(url: string, text: string): ServerFacts | undefined {

@@ -1,6 +1,6 @@
 import type { ConnectionOptions } from 'node:tls';
 import type { PeerFacts, StoredMember } from '@kontiki/diagnosis';
-import { type Deadline, get, type HttpResult, parseJson } from './http.js';
+import { type Deadline, get, type HttpResult, parseJson } from '../../session/http.js';
 import { checkScheme, readCertificate } from './read-tls.js';
 
 /** Asks a peer URL for the stored membership, which needs neither a login nor a quorum. */

@@ -6,8 +6,8 @@ import { type Chain, endOf, isSelfSigned, pathOf } from '../../certificates/chai
 import { diagnose } from '../../certificates/diagnose.js';
 import { hostOf } from '../../certificates/member-address.js';
 import { probe } from '../../certificates/probe.js';
+import { type Deadline, get } from '../../session/http.js';
 import { fileRemedies } from '../certificates/check-files.js';
-import { type Deadline, get } from './http.js';
 
 /** The certificate of `--cert`. */
 export function ownCertificateOf(tls: ConnectionOptions | undefined): CertificateFacts | undefined {

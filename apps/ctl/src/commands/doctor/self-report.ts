@@ -1,5 +1,5 @@
 import type { SelfReport, ServerFacts } from '@kontiki/diagnosis';
-import { type HttpResult, parseJson } from './http.js';
+import { type HttpResult, parseJson } from '../../session/http.js';
 
 /** A member that is restarted without its bootstrap flags reports this value, which says nothing about its address. */
 const DEFAULT_PEER_URL = 'http://localhost:2380';

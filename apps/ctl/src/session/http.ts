@@ -3,7 +3,7 @@ import { request as requestTls } from 'node:https';
 import type { ConnectionOptions } from 'node:tls';
 import type { Failure } from '@kontiki/diagnosis';
 import { systemResolver } from '@kontiki/std/node';
-import { httpTargetOf } from '../../session/endpoint-url.js';
+import { httpTargetOf } from './endpoint-url.js';
 
 const { request: requestPlain } = process.getBuiltinModule('node:http');
 const MAX_BODY_CHARACTERS = 16 * 2 ** 20;
@@ -26,7 +26,7 @@ export function get(
   url: string,
   path: string,
   tls: ConnectionOptions | undefined,
-  { signal }: Pick<Deadline, 'signal'>,
+  { signal }: Partial<Pick<Deadline, 'signal'>>,
   token?: string,
 ): Promise<HttpResult> {
   // Each request has a new connection, which shows how far it gets.
