@@ -303,3 +303,8 @@ it('a restore continues after the revisions of every member', () => {
   const [finding] = diagnoseWith({ all: { revision: 3e9 }, c: { revision: 100, ...hashed(2) } }).findings;
   expect(Number(/--bump-revision=(\d+)/.exec(JSON.stringify(finding))![1])).toBeGreaterThan(3e9);
 });
+
+it('advises no restart while members run on deleted files', () => {
+  const { findings } = diagnoseWith({ all: { trouble: ['files_lost'], hasLeader: false, isLeader: false } });
+  expect(findings).toMatchObject([{ rule: 'files-lost', severity: 'critical' }]);
+});

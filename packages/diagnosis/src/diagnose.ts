@@ -8,6 +8,7 @@ import { checkChecklist } from './rules/checklist.js';
 import { aheadOfLeader, checkData, differentOrigins, hasEqualData } from './rules/different-data.js';
 import { checkStrangers, differentIdentities } from './rules/different-identities.js';
 import { checkEndpoints } from './rules/endpoints.js';
+import { lostFiles } from './rules/lost-files.js';
 import { checkPerformance } from './rules/performance.js';
 import { checkPrefixQuotas } from './rules/prefix-quotas.js';
 import { separateClusters } from './rules/separate-clusters.js';
@@ -60,6 +61,9 @@ export function needsAction({ findings }: Diagnosis): boolean {
 }
 
 function checkCluster(cluster: Cluster): readonly Finding[] {
+  const loss = lostFiles(cluster);
+  // The remedies of other rules restart members, which would destroy the data.
+  if (loss !== undefined) return [loss];
   const difference = differentIdentities(cluster) ?? differentOrigins(cluster) ?? aheadOfLeader(cluster);
   // The other rules would report its symptoms, with remedies that assume equal data.
   if (difference !== undefined) return [difference, ...checkSettings(cluster)];
