@@ -102,11 +102,12 @@ export async function kontikid(signals: ProcessSignals): Promise<void> {
       }
       return server.failed;
     })
-    .catch((error: unknown) =>
-      error instanceof MemberRemovedError
-        ? exitAfterRemoval(logger, error, dataDirectory)
-        : exitWithError(supervisor.server === undefined ? 'cannot start' : 'the member has stopped', error),
-    );
+    .catch((error: unknown) => {
+      if (!(error instanceof MemberRemovedError))
+        return exitWithError(supervisor.server === undefined ? 'cannot start' : 'the member has stopped', error);
+      // Only a signal ends a rejoin, and its handler ends the process.
+      return error.rejoins ? undefined : exitAfterRemoval(logger, error, dataDirectory);
+    });
 }
 
 function welcome({ advertise, member }: ServerOptions, { hasConsole }: Server, logger: ServerLogger): void {

@@ -115,4 +115,4 @@ it('the majority serves on when its leader loses its log, and members can be reb
   await eventually(() => ctl(`member rebuild ${statuses[(index + 1) % 3]![1]}`, rebuilt));
   await eventually(() => expect(readdirSync(at(names[(index + 1) % 3]!)).join()).toContain('member.removed-'));
   expect(await eventually(() => ctl('get key', healthy))).toBe('key\n2\n');
-}, 180_000);
+});
