@@ -9,8 +9,8 @@ export {
   rejoinCluster,
   resolveInitialMembers,
 } from './bootstrap.js';
-export { createIdentity, EMPTY_ORIGIN, type IdentityReport, identityToPropose, UNKNOWN_ORIGIN } from './identity.js';
 export { MIN_PEER_VERSION } from './compatibility.js';
+export { createIdentity, EMPTY_ORIGIN, type IdentityReport, identityToPropose, UNKNOWN_ORIGIN } from './identity.js';
 export { checkBootstrap, parseInitialCluster, resolveAll } from './initial-cluster.js';
 export { decodeMemberChange, describeMember, encodeMemberChange, parseMember } from './member-change.js';
 export { clusterId, hexId, memberId, type Sha1 } from './member-id.js';
