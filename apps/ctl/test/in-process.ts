@@ -6,6 +6,8 @@ export interface RunOptions extends Partial<Pick<Host, 'name' | 'env' | 'execute
   /** Of the terminal. Default: the output goes to pipes. */
   readonly columns?: number;
   readonly stdin?: string;
+  /** Called after each write, with the standard output so far. */
+  readonly onStdout?: (text: string) => void;
 }
 
 export interface Ran {
@@ -16,16 +18,18 @@ export interface Ran {
 
 /** Runs a command line in this process. */
 export async function runInProcess(words: readonly string[], options: RunOptions = {}): Promise<Ran> {
-  const { columns, stdin = '', ...host } = options;
+  const { columns, stdin = '', onStdout, ...host } = options;
   const texts = { stdout: '', stderr: '' };
   const output = (name: keyof typeof texts): Output => ({
     isTerminal: columns !== undefined,
     columns,
     write: (text) => {
       texts[name] += text;
+      onStdout?.(texts.stdout);
     },
     writeBytes: (bytes) => {
       texts[name] += toText(bytes);
+      onStdout?.(texts.stdout);
     },
     flushed: async () => {},
   });

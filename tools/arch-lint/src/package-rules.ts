@@ -149,7 +149,7 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
   },
   ctl: {
     internal: ['std', 'proto', 'client', 'daemon', 'datadir', 'diagnosis', 'transfer'],
-    internalInTests: ['bbolt'],
+    internalInTests: ['bbolt', 'sim'],
     external: {
       '@aws-sdk/client-s3': ['backup/storage/s3-client.ts', 'backup/storage/s3-storage.ts'],
       '@peculiar/x509': ['certificates/signing.ts'],

@@ -1,0 +1,218 @@
+import type { Client, RangeCache } from '@kontiki/client';
+import * as recipes from '@kontiki/client/recipes';
+import type { EventName } from './stage.js';
+
+export interface Context {
+  /** The subject's own client. */
+  readonly app: Client;
+  readonly root: Client;
+  /** Its key, or the name above its keys. */
+  readonly name: string;
+  readonly endpoint: string;
+  /** Records an error that the application has received. */
+  fail(error: unknown): void;
+  /** Starts a command of kontikictl. @returns a function that returns its output so far */
+  command(...words: string[]): () => string;
+}
+
+/** Shows after the event whether a subject still does its work. */
+export interface Probe {
+  /** A change that the subject must react to. */
+  change?(): Promise<unknown>;
+  works(): boolean | Promise<boolean>;
+}
+
+type Start = (context: Context) => Promise<Probe>;
+
+const ttl = '30s';
+const NEWS = 'news:1';
+const NEVER: readonly EventName[] = [];
+const REFUSED: readonly EventName[] = ['password', 'role', 'user'];
+const LEASE_LOST: readonly EventName[] = [...REFUSED, 'restore', 'cut'];
+/** A restored cluster still has the lease, and nothing else depends on the history. */
+const NOT_RENEWED: readonly EventName[] = [...REFUSED, 'cut'];
+const EVENTS_LOST: readonly EventName[] = [...REFUSED, 'restore', 'compaction'];
+
+/** Each subject ends with an error at the listed events, and works after all others. */
+export const SUBJECTS: Readonly<Record<string, readonly [endsAt: readonly EventName[], start: Start]>> = {
+  configuration: [NEVER, configuration],
+  grpcResolver: [NEVER, grpcResolver],
+  register: [NEVER, register],
+  'discover with recover': [NEVER, caching(({ app, name }) => recipes.discover(app, name, { recover: true }))],
+  discover: [REFUSED, caching(({ app, name }) => recipes.discover(app, name))],
+  replica: [REFUSED, caching(({ app, name }) => app.replica({ prefix: `${name}/` }))],
+  watch: [EVENTS_LOST, reading(({ app, name }) => app.watch({ prefix: `${name}/` }))],
+  'election, observing': [REFUSED, reading(({ app, name }) => recipes.election(app, name).observe())],
+  'election, leading': [LEASE_LOST, holding(({ app, name }) => recipes.election(app, name).campaign('', { ttl }))],
+  'election, waiting': [LEASE_LOST, queued(({ app, name }) => recipes.election(app, name).campaign('', { ttl }))],
+  'lock, held': [LEASE_LOST, holding(({ app, name }) => recipes.lock(app, name, { ttl }))],
+  withLock: [LEASE_LOST, queued(({ app, name }) => recipes.withLock(app, name, async () => {}, { ttl }))],
+  readLock: [LEASE_LOST, queued(({ app, name }) => recipes.readLock(app, name, { ttl }), '/write')],
+  writeLock: [LEASE_LOST, queued(({ app, name }) => recipes.writeLock(app, name, { ttl }), '/read')],
+  semaphore: [LEASE_LOST, queued(({ app, name }) => recipes.semaphore(app, name, { ttl, permits: 1 }))],
+  openSession: [NOT_RENEWED, holding(session)],
+  whileLeader: [REFUSED, queued(({ app, name }) => recipes.whileLeader(app, name, () => {}, { ttl }))],
+  barrier: [[...REFUSED, 'restore'], blocked(({ app, name }) => recipes.barrier(app, name).wait())],
+  doubleBarrier: [[...LEASE_LOST, 'compaction'], doubleBarrier],
+  rateLimiter: [
+    [...REFUSED, 'restore'],
+    blocked(({ app, name }) => recipes.rateLimiter(app, name, { limit: 1, per: '1h' }).take()),
+  ],
+  queue: [LEASE_LOST, queue],
+  schedule: [REFUSED, schedule],
+  counter: [NEVER, calling(({ app, name }) => recipes.counter(app, name).add())],
+  stm: [NEVER, calling(({ app, name }) => recipes.stm(app, async (tx) => tx.put(name, `${await tx.get(name)}+`)))],
+  'kontikictl lock, held': [LEASE_LOST, commandHolding('lock', '--ttl=30')],
+  'kontikictl lock, waiting': [LEASE_LOST, commandQueued('lock', '--ttl=30')],
+  'kontikictl elect, leading': [LEASE_LOST, commandHolding('elect', 'me')],
+  'kontikictl elect, waiting': [LEASE_LOST, commandQueued('elect', 'me')],
+  'kontikictl elect --listen': [REFUSED, commandReading('elect', '--listen')],
+  'kontikictl watch': [EVENTS_LOST, commandReading('watch', '--prefix')],
+  'kontikictl lease keep-alive': [NOT_RENEWED, keepAlive],
+  'kontikictl make-mirror': [EVENTS_LOST, makeMirror],
+};
+
+async function configuration({ app, root, name }: Context): Promise<Probe> {
+  const config = await recipes.configuration(app, name, { a: { default: '' } });
+  return { change: () => root.put(`${name}/a`, NEWS), works: () => config.get('a') === NEWS && config.isCurrent };
+}
+
+async function grpcResolver({ app, root, name }: Context): Promise<Probe> {
+  let isResolved = false;
+  new (recipes.grpcResolver(app))({ path: name }, ({ value }) => (isResolved = value.length > 0), {});
+  return { change: () => recipes.register(root, name, { address: NEWS }), works: () => isResolved };
+}
+
+async function register(context: Context): Promise<Probe> {
+  const registration = await recipes.register(context.app, context.name, { address: NEWS }, { ttl });
+  return { works: () => registration.isListed && hasKey(context) };
+}
+
+async function session({ app, name }: Context): Promise<recipes.Session> {
+  const opened = await recipes.openSession(app, { ttl });
+  await app.put(`${name}/a`, '', { lease: opened.lease });
+  return opened;
+}
+
+async function doubleBarrier(context: Context): Promise<Probe> {
+  const arrived = recipes.doubleBarrier(context.app, context.name, { ttl, parties: 2 });
+  return { change: () => addCandidate(context), works: hasResolved(context, arrived) };
+}
+
+async function queue(context: Context): Promise<Probe> {
+  const { app, root, name } = context;
+  const taken = recipes.queue(app, name).take({ ttl });
+  return { change: () => recipes.queue(root, name).put(NEWS), works: hasResolved(context, taken) };
+}
+
+async function schedule({ app, name, fail }: Context): Promise<Probe> {
+  let runs = 0;
+  const timetable = { nextRun: (after: Date) => new Date((Math.floor(+after / 10_000) + 1) * 10_000) };
+  recipes.schedule(app, name, timetable, () => runs++).catch(fail);
+  return { change: async () => (runs = 0), works: () => runs > 0 };
+}
+
+async function keepAlive(context: Context): Promise<Probe> {
+  const lease = await context.root.lease({ ttl, keepAlive: false });
+  await context.root.put(`${context.name}/a`, '', { lease });
+  context.command('lease', 'keep-alive', lease.id.toString(16));
+  return { works: () => hasKey(context) };
+}
+
+async function makeMirror({ root, name, endpoint, command }: Context): Promise<Probe> {
+  command('make-mirror', endpoint, `--prefix=${name}/`, '--dest-prefix=mirror/', '--dest-user=root:root');
+  return { change: () => root.put(`${name}/a`, NEWS), works: async () => (await root.get('mirror/a')) !== undefined };
+}
+
+function caching(open: (context: Context) => Promise<Pick<RangeCache, 'signal' | 'size' | 'isCurrent'>>): Start {
+  return async (context) => {
+    const cache = await open(context);
+    cache.signal.addEventListener('abort', () => context.fail(cache.signal.reason));
+    const change = () => recipes.register(context.root, context.name, { address: NEWS });
+    return { change, works: () => cache.size === 1 && cache.isCurrent };
+  };
+}
+
+function reading(open: (context: Context) => AsyncIterable<unknown>): Start {
+  return async (context) => {
+    let last: unknown;
+    const read = async (): Promise<void> => {
+      for await (const item of open(context)) last = item;
+    };
+    read().catch(context.fail);
+    return { change: () => addCandidate(context), works: () => last !== undefined };
+  };
+}
+
+function holding(acquire: (context: Context) => Promise<{ readonly signal: AbortSignal }>): Start {
+  return async (context) => {
+    const { signal } = await acquire(context);
+    signal.addEventListener('abort', () => context.fail(signal.reason));
+    return { works: () => hasKey(context) };
+  };
+}
+
+/** Waits behind another candidate. */
+function queued(acquire: (context: Context) => Promise<unknown>, kind = ''): Start {
+  return async (context) => {
+    const key = await addCandidate(context, kind);
+    return { change: () => context.root.delete(key), works: hasResolved(context, acquire(context)) };
+  };
+}
+
+/** Waits until its key is deleted. */
+function blocked(wait: (context: Context) => Promise<unknown>): Start {
+  return async (context) => {
+    await context.root.put(context.name, '1');
+    return { change: () => context.root.delete(context.name), works: hasResolved(context, wait(context)) };
+  };
+}
+
+/** Has no background work, and is called before and after the event. */
+function calling(call: (context: Context) => Promise<unknown>): Start {
+  return async (context) => {
+    await call(context);
+    const works = async (): Promise<boolean> => (await context.root.get(context.name))?.version === 2;
+    return { change: () => call(context).catch(context.fail), works };
+  };
+}
+
+function commandHolding(command: string, argument: string): Start {
+  return async (context) => {
+    const output = context.command(command, context.name, argument);
+    return { works: () => output().includes(context.name) && hasKey(context) };
+  };
+}
+
+function commandQueued(command: string, argument: string): Start {
+  return async (context) => {
+    const key = await addCandidate(context);
+    const output = context.command(command, context.name, argument);
+    return { change: () => context.root.delete(key), works: () => output().includes(context.name) };
+  };
+}
+
+function commandReading(command: string, flag: string): Start {
+  return async (context) => {
+    const output = context.command(command, context.name, flag);
+    return { change: () => addCandidate(context), works: () => output().includes(NEWS) };
+  };
+}
+
+/** @returns the key of a candidate that outlasts the test */
+async function addCandidate({ root, name }: Context, kind = ''): Promise<string> {
+  const lease = await root.lease({ ttl: '1h', keepAlive: false });
+  const key = `${name}${kind}/${lease.id.toString(16)}`;
+  await root.put(key, NEWS, { lease });
+  return key;
+}
+
+async function hasKey({ root, name }: Context): Promise<boolean> {
+  return (await root.count({ prefix: `${name}/` })) === 1;
+}
+
+function hasResolved({ fail }: Context, promise: Promise<unknown>): () => boolean {
+  let isResolved = false;
+  promise.then(() => (isResolved = true), fail);
+  return () => isResolved;
+}
