@@ -41,6 +41,16 @@ it('assembles an object from the keys of its fields, and follows them', async ()
   expect([config.get('tls'), warnings]).toEqual([{ on: true }, [expect.stringContaining('db/tls/')]]);
 });
 
+it('reads empty fields, as an import stores null, and names a field that is invalid JSON', async () => {
+  const main = { host: 'localhost', ca: null };
+  await using loaded = await load({ 'main/host': 'prod', 'main/ca': '', 'main/note': '' }, { main });
+  expect(loaded.config.get('main')).toEqual({ host: 'prod', ca: null, note: '' });
+  await loaded.client.put('db/main/ca', '{"file":');
+  const onInvalid = vi.fn();
+  await configuration(loaded.client, 'db', { main: { default: main } }, { onInvalid });
+  expect(onInvalid.mock.calls[0]![0].message).toMatch(/ca: it is not valid JSON/);
+});
+
 it('warns of each value that it does not use, without showing it', async () => {
   await using loaded = await load({ port: 'secret', any: '{"secret":', hots: 'secret' }, { port: 1, any: null });
   expect(loaded.config.values).toEqual({ port: 1, any: null });
@@ -71,6 +81,10 @@ it.each([
   ['null in place of a number', object({ a: typed('number', 'null') }), { a: 1 }, { '/a': 'null' }, { a: null }],
   ['a word in place of a number', typed('number', 'string'), 1, { '': 'auto' }, 'auto'],
   ['a string that it parses', where((value) => typeof value === 'string', Number.parseFloat), 1, { '': '5s' }, 5],
+  ['an imported null', object({ a: typed('number', 'null') }), { a: 1 }, { '/a': '' }, { a: null }],
+  ['all digits of a large integer', where(() => true, BigInt), 0n, { '': '1234567890123456789' }, 1234567890123456789n],
+  ['a version as it was written', where(() => true, String), '', { '': '1.10' }, '1.10'],
+  ['no number from an empty text', where(() => true, Number), 1, { '': '' }, INVALID],
   ['no boolean from a misspelled word', COERCED, false, { '': 'False' }, INVALID],
   ['no such field either', object({ on: COERCED }), { on: false }, { '/on': 'False' }, INVALID],
   ['no string from null', typed('string'), '', { '': 'null' }, INVALID],

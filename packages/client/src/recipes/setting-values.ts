@@ -103,7 +103,7 @@ function attempt(setting: SettingType, readings: ReadonlyMap<Field, unknown>): S
   // A schema that coerces would read "False" as true, and an empty text as 0. One that takes only strings parses them.
   for (const [field, reading] of readings) {
     const { path, like, text } = field;
-    const isOwnJson = path.length === 0 && reading !== text;
+    const isOwnJson = path.length === 0 && reading !== text && text !== '';
     if (isOwnJson || !isNumberOrBoolean(like) || typeof reading === typeof like) continue;
     const isConverted = typeof valueAt(result.value, path) === typeof like;
     if (isConverted && validateWith(setting, new Map(readings).set(field, like)).issues === undefined) {
@@ -125,21 +125,28 @@ function fieldOf(setting: SettingType, path: readonly string[], bytes: Uint8Arra
   const text = UTF8.decode(bytes);
   const like = valueAt(setting.default, path);
   const hasSchema = setting.schema !== undefined;
-  const readings = readingsOf(text, like, hasSchema).filter((reading) => hasSchema || suits(like, reading));
-  if (readings.length === 0) outputOf({ issues: [{ message: `it is no ${typeOf(like)}`, path }] });
-  if (path.length > 0 && typeof like === 'string' && isNumberOrBoolean(readings[0])) readings.reverse();
+  const candidates = readingsOf(text, like, hasSchema);
+  const readings = candidates.filter((reading) => hasSchema || suits(like, reading));
+  const problem = candidates.length === 0 ? 'it is not valid JSON' : `it is no ${typeOf(like)}`;
+  if (readings.length === 0) outputOf({ issues: [{ message: problem, path }] });
+  // A schema that coerces would accept the number too, after it has lost digits.
+  const losesDigits = typeof readings[0] === 'number' && String(readings[0]) !== text.trim();
+  const prefersText = typeof like === 'string' ? path.length > 0 || losesDigits : typeof like === 'bigint';
+  if (prefersText && isNumberOrBoolean(readings[0])) readings.reverse();
   return { path, like, readings, text };
 }
 
-/** The text as JSON, and as a string unless it was probably meant as JSON. @throws SyntaxError if it is neither */
+/** The text as JSON, and as a string unless it was probably meant as JSON. Empty if it is neither. */
 function readingsOf(text: string, like: unknown, hasSchema: boolean): unknown[] {
   const mayLookLikeJson = hasSchema && (like === null || typeof like !== 'object');
+  // An import stores null as an empty value.
+  if (text === '' && mayLookLikeJson) return ['', null];
+  if (text === '' && !hasSchema) return [like === null ? null : ''];
   let parsed: unknown;
   try {
     parsed = JSON.parse(text);
-  } catch (error) {
-    if ((mayLookLikeJson || typeof like === 'string' ? /^\s*"/ : /^\s*(?:["[{]|$)/).test(text)) throw error;
-    return [text];
+  } catch {
+    return (mayLookLikeJson || typeof like === 'string' ? /^\s*"/ : /^\s*(?:["[{]|$)/).test(text) ? [] : [text];
   }
   // A hash such as 12e4567.
   if (typeof parsed === 'number' && !Number.isFinite(parsed)) return [text];
