@@ -95,6 +95,20 @@ it('a wiped member refuses to start, and the others serve', async () => {
   await fill(cluster, leader, 'later', 1);
 });
 
+it('a reset names the machine that was never stopped, and succeeds when it is', async () => {
+  const [cluster, a, b, forgotten] = await bootstrapped();
+  for (const machine of [a, b]) machine.kill();
+  for (const machine of [a, b]) machine.wipe();
+  hostOf(cluster, b).ownChecks = hostOf(cluster, a).ownChecks;
+  a.start();
+  await cluster.until('a refusal', () => a.exit);
+  expect(String(a.exit)).toContain(`${forgotten.peerUrl} still runs the earlier one: stop it, and start this member`);
+  forgotten.kill();
+  for (const machine of [a, b]) machine.start();
+  await fill(cluster, a, 'new', 1);
+  expect(b.running.store.size).toBe(1);
+});
+
 it('a forced member keeps the identity, so the others learn of their removal', async () => {
   const [cluster, forced, other] = await bootstrapped();
   const identity = identityOf(other);

@@ -140,7 +140,10 @@ async function bootstrapNewCluster(cluster: InitialCluster, options: InitialMemb
   const running = await requestMembers(others, options);
   if (running === undefined) return newCluster;
   const existing = running.members.find(({ id }) => id === self.id);
-  if (existing !== undefined && wasStarted(existing)) throw alreadyBootstrapped(self.id);
+  const afterReset =
+    `. If you are creating the cluster again on purpose, the server at ${running.source} still runs the earlier one: ` +
+    'stop it, and start this member again';
+  if (existing !== undefined && wasStarted(existing)) throw alreadyBootstrapped(self.id, afterReset);
   const isInitial = running.clusterId === newCluster.clusterId;
   // A cluster with another token will be replaced by this one.
   const hasGrown = !isInitial && hasGrownFrom(initial, running, options);
@@ -154,7 +157,7 @@ async function bootstrapNewCluster(cluster: InitialCluster, options: InitialMemb
     if (options.rejoins === true) return join(added, running, options);
     throw new ClusterBootstrapError(
       `the cluster runs already, and "${name}" was added to it as member ${hexId(added.id)}: ` +
-        'start it with --initial-cluster-state=existing',
+        `start it with --initial-cluster-state=existing${afterReset}`,
     );
   }
   // Together with other new members it could be a majority of a second cluster at the same addresses.
@@ -279,10 +282,10 @@ async function matchMembers(
 async function requestMembers(
   others: readonly (readonly string[])[],
   { membersOf, logger }: InitialMembersOptions,
-): Promise<RunningCluster | undefined> {
+): Promise<(RunningCluster & { readonly source: string }) | undefined> {
   const requests = others.map(async (urls) => {
     try {
-      return await membersOf(urls);
+      return { ...(await membersOf(urls)), source: urls.join() };
     } catch (error) {
       logger.info('failed to request the member list from a member', { urls: urls.join(','), error: String(error) });
       throw error;
@@ -296,9 +299,10 @@ function wasStarted({ clientUrls }: KnownMember): boolean {
   return clientUrls.length > 0;
 }
 
-function alreadyBootstrapped(id: bigint): ClusterBootstrapError {
+function alreadyBootstrapped(id: bigint, alternative = ''): ClusterBootstrapError {
   return new ClusterBootstrapError(
     `member ${hexId(id)} has already been bootstrapped: it has run in this cluster and its data is gone. ` +
-      `Run "kontikictl member rebuild ${hexId(id)}", or remove it and add it anew; then start it with the settings that the command prints`,
+      `Run "kontikictl member rebuild ${hexId(id)}", or remove it and add it anew; then start it with the settings that the command prints. ` +
+      `If no majority is left, follow docs/guides/lose-the-quorum.md instead${alternative}`,
   );
 }
