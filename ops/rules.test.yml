@@ -160,7 +160,15 @@ tests:
       - alertname: KontikiIdentityConflict
         eval_time: 15m
         exp_alerts:
-          - exp_labels: { severity: critical, job: kontiki, cluster: bad, instance: bad1, peer_url: "http://m3:2380", side: remote }
+          - exp_labels:
+              {
+                severity: critical,
+                job: kontiki,
+                cluster: bad,
+                instance: bad1,
+                peer_url: "http://m3:2380",
+                side: remote,
+              }
             exp_annotations:
               summary: Member bad1 and the server at http://m3:2380 belong to different clusters
               description: >-
