@@ -33,6 +33,7 @@ jobs:
       fail-fast: false
       matrix:
         command:
+          # Only the first shard runs lint and the quick tier.
           - .ci/run --shard=1/3
           - .ci/run --shard=2/3
           - .ci/run --shard=3/3

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { startVitest } from 'vitest/node';
 import Summary from '../src/vitest/reporter.js';
+import { timeSummary } from '../src/vitest/time-summary.js';
 
 let directory: string;
 beforeEach(() => {
@@ -42,6 +43,22 @@ it('counts what passed, failed and was skipped', async () => {
   const mixed = "it('a', () => {}); it('b', () => { throw new Error('b'); }); it.skip('c', () => {}); it.todo('d');";
   const { lines } = await run({ 'mixed.test.js': mixed, 'good.test.js': good });
   expect(lines.at(-1)).toBe('3 passed, 1 failed, 2 skipped');
+});
+
+it('adds up all files of each project, and lists only the slowest', () => {
+  const files = [
+    { project: 'slow', path: 'a', durationMs: 2000 },
+    { project: 'e2e', path: 'b', durationMs: 500 },
+    { project: 'e2e', path: 'c', durationMs: 10_000 },
+  ];
+  expect(timeSummary(files, 2).split(/\n */)).toEqual([
+    'projects:',
+    '10.5 s  e2e (2 files)',
+    '2.0 s  slow (1 file)',
+    'slowest:',
+    '10.0 s  c',
+    '2.0 s  a',
+  ]);
 });
 
 it('names the command that installs each missing program, if tests were skipped', async () => {

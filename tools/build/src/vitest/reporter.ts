@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Reporter, TestCase, TestModule } from 'vitest/node';
 import { skipSummary } from './skip-summary.js';
+import { type FileTime, timeSummary } from './time-summary.js';
 
 /** Tests that may be skipped, each as `file > suite > title`. */
 interface AllowedSkips {
@@ -10,7 +11,7 @@ interface AllowedSkips {
 
 const PROGRESS_INTERVAL_MS = 30_000;
 
-/** A reporter for Vitest: prints the progress, the slowest files, the causes of skips and `N passed, N failed`. */
+/** A reporter for Vitest: prints the progress, where the time went, the causes of skips and `N passed, N failed`. */
 export default class Summary implements Reporter {
   readonly #skipsFile: string;
   readonly #allowedSkips: ReadonlySet<string> | undefined;
@@ -50,12 +51,8 @@ export default class Summary implements Reporter {
         count[objection === undefined ? outcomeOf(test) : 'failed'] += 1;
       }
     }
-    const slowest = modules
-      .map((module) => ({ id: module.relativeModuleId, ms: module.diagnostic().duration }))
-      .sort((a, b) => b.ms - a.ms)
-      .slice(0, 5);
-    console.log(`slowest:${slowest.map(({ id, ms }) => `\n  ${(ms / 1000).toFixed(1)} s  ${id}`).join('')}`);
     const isQuick = modules.every(({ project }) => project.name === 'quick');
+    console.log(timeSummary(modules.map(timeOf), isQuick ? 5 : 30));
     if (!isQuick && this.#allowedSkips === undefined) {
       notes.push(...skipSummary(count.skipped, modules[0]!.project.config.root));
     }
@@ -73,6 +70,11 @@ export default class Summary implements Reporter {
     const isUnlisted = outcomeOf(test) === 'skipped' && this.#allowedSkips?.has(name) === false;
     return isUnlisted ? `skipped, but not listed in ${this.#skipsFile}: ${name}` : undefined;
   }
+}
+
+function timeOf(module: TestModule): FileTime {
+  const { collectDuration, duration } = module.diagnostic();
+  return { project: module.project.name, path: module.relativeModuleId, durationMs: collectDuration + duration };
 }
 
 function outcomeOf(test: TestCase): 'passed' | 'failed' | 'skipped' {
