@@ -32,6 +32,7 @@ export { Container } from './container.js';
 export { damageLevelFile, runDamageSeeds } from './damage-level.js';
 export { freePorts } from './free-ports.js';
 export { publishedLibraries } from './libraries.js';
+export { localEnvironment } from './local-environment.js';
 export { nodeBinary } from './node-binary.js';
 export { type ClientTls, type RawAnswer, type RawCallOptions, RawClient, type RawStream } from './raw-client.js';
 export { type DelayedLink, openDelayedLink } from './rig/delayed-link.js';

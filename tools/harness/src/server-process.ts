@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { type Program, type ProgramOptions, programOf, type ServerKind } from './binaries.js';
 import type { Container } from './container.js';
 import { freePorts } from './free-ports.js';
+import { localEnvironment } from './local-environment.js';
 import { type ClientTls, RawClient } from './raw-client.js';
 import { poll } from './wait.js';
 
@@ -195,7 +196,7 @@ export class ServerProcess {
     const log = openSync(this.#logFile, 'a');
     const child = spawn(this.#program.command, [...this.#program.leading, ...this.#flags(), ...extraFlags], {
       cwd: this.directory,
-      env: { ...withoutEtcd(process.env), ...this.#options.env },
+      env: { ...withoutEtcd(localEnvironment()), ...this.#options.env },
       stdio: ['ignore', log, log],
     });
     closeSync(log);
