@@ -2,41 +2,33 @@
  * Real members, and an operator who takes the printed steps of a remedy literally.
  */
 import { execFile } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import type { Diagnosis, Finding } from '@kontiki/diagnosis';
-import { freePorts, type MemberOptions, type ServerOptions, ServerProcess } from '@kontiki-tools/harness';
+import {
+  freePorts,
+  localEnvironment,
+  type MemberOptions,
+  type ServerOptions,
+  ServerProcess,
+} from '@kontiki-tools/harness';
 import { expect, vi } from 'vitest';
 import { runInProcess } from './in-process.js';
+import { type Choices, followRemedy } from './remedy-operator.js';
 
 const BIN = fileURLToPath(new URL('../../../bin', import.meta.url));
 export const PATIENCE = { timeout: 90_000, interval: 250 } as const;
 /** The cluster refuses a change of its members until they have been connected for a while, or have caught up. */
 const NOT_YET = /unhealthy cluster|in sync with leader/;
 
-/** What the remedy leaves to the operator. */
-export interface Choices {
-  /** Matches the conditional steps that apply. */
-  readonly conditions?: RegExp;
-  /** Matches the steps that the operator cannot take. */
-  readonly impossible?: RegExp;
-  /** For the words in capitals. */
-  readonly values?: Readonly<Record<string, string>>;
-  /** The member that "that server" refers to. */
-  readonly subject?: string;
-  /** Called with the output and the file of each import preview. */
-  review?(preview: string, file: string): void;
-  /** Called before each step that applies, to do what the rig cannot. */
-  beforeStep?(text: string): Promise<void>;
-}
-
 export class RemedyRig implements AsyncDisposable {
   readonly directory: string = mkdtempSync(join(tmpdir(), 'kontiki-remedies-'));
   readonly #members = new Map<string, ServerProcess>();
   readonly #settings = new Map<string, MemberOptions>();
+  readonly #flags = new Map<string, readonly string[]>();
   #initialCluster = '';
   #hasSelfReports = true;
 
@@ -75,8 +67,16 @@ export class RemedyRig implements AsyncDisposable {
     return this.#initialCluster;
   }
 
+  /** The flags of a member's latest {@link start}. */
+  flagsOf(name: string): readonly string[] {
+    return this.#flags.get(name) ?? [];
+  }
+
   async start(names: readonly string[], ...flags: readonly string[]): Promise<void> {
-    for (const name of names) this.member(name).launch(flags);
+    for (const name of names) {
+      this.#flags.set(name, flags);
+      this.member(name).launch(flags);
+    }
     for (const name of names) await this.member(name).ready();
   }
 
@@ -90,7 +90,7 @@ export class RemedyRig implements AsyncDisposable {
   /** Runs a script with the running members as its endpoints. Rejects if a command fails. */
   async shell(script: string): Promise<string> {
     const PATH = `${BIN}${delimiter}${process.env['PATH']}`;
-    const env = { ...process.env, PATH, ETCDCTL_ENDPOINTS: this.#endpoints, ETCDCTL_COMMAND_TIMEOUT: '30s' };
+    const env = { ...localEnvironment(), PATH, ETCDCTL_ENDPOINTS: this.#endpoints, ETCDCTL_COMMAND_TIMEOUT: '30s' };
     return (await promisify(execFile)('sh', ['-ec', script], { cwd: this.directory, env })).stdout;
   }
 
@@ -130,45 +130,9 @@ export class RemedyRig implements AsyncDisposable {
     }, PATIENCE);
   }
 
-  async follow({ remedy }: Finding, { conditions, subject = 'm1', review, ...choices }: Choices): Promise<void> {
-    const values = { ...choices.values };
-    let stopped: readonly string[] = [];
-    for (const { text, command, invocation } of remedy) {
-      if (/^(?:Only if|If|Unless) /.test(text) && !conditions?.test(text)) continue;
-      if (choices.impossible?.test(text)) continue;
-      await choices.beforeStep?.(text);
-      const action = text.replace(/^Only if .*?: /, '');
-      const names = /stop all members|one member at a time/i.test(action)
-        ? this.running
-        : [/\bm\d\b/.exec(action)?.[0] ?? subject];
-      if (/^stop (?:m\d|that server|all members)/i.test(action)) {
-        stopped = names;
-        await Promise.all(names.map((name) => this.member(name).stop()));
-      }
-      if (/^start all members/i.test(action)) await this.start(stopped);
-      for (const name of names) {
-        const member = this.member(name);
-        if (/larger --quota-backend-bytes/.test(action)) {
-          await member.stop();
-          await this.start([name], '--quota-backend-bytes=100000000');
-        }
-        if (/copy their data directories/.test(action))
-          cpSync(member.dataDirectory, `${member.dataDirectory}.copy`, { recursive: true });
-        if (action.includes(`start ${name} once with --force-new-cluster`))
-          await this.start([name], '--force-new-cluster');
-        if (/^remove the setting/i.test(action)) await member.stop().then(() => this.start([name]));
-        if (/^start it on a new data directory/i.test(action) && conditions?.test(text))
-          this.member(subject).launch(action.replaceAll('NAME', subject).match(/--\S+/g)!);
-        if (/^start it again with its data/i.test(action) && existsSync(member.dataDirectory)) await this.start([name]);
-        if (command === undefined || (/if it has one/.test(action) && !existsSync(member.dataDirectory))) continue;
-        if (command.includes(' MEMBER_ID') && values['MEMBER_ID'] === undefined) continue;
-        Object.assign(values, { DATA_DIR: member.dataDirectory, NAME: name, PEER_URL: member.peerUrl });
-        const output = await this.changeMembers(command.replace(/\b[A-Z_]{4,}\b/g, (word) => values[word] ?? word));
-        if (command.includes('--dry-run')) review?.(output, join(this.directory, invocation!.argv[3]!));
-        if (/and start it again/.test(action)) member.launch();
-        if (/with the settings that this prints/.test(action)) values['NEW_MEMBER_ID'] = this.join(name, output);
-      }
-    }
+  /** Performs every step that applies. Rejects advice that neither the operator nor the test understands. */
+  follow({ remedy }: Finding, choices: Choices): Promise<void> {
+    return followRemedy(this, remedy, choices);
   }
 
   /** Starts a member with the output of `member add`. @returns its id */

@@ -3,7 +3,8 @@ import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { freePorts } from '@kontiki-tools/harness';
 import { expect, it, vi } from 'vitest';
 import { runInProcess } from '../in-process.js';
-import { type Choices, PATIENCE, RemedyRig } from '../remedy-rig.js';
+import type { Choices } from '../remedy-operator.js';
+import { PATIENCE, RemedyRig } from '../remedy-rig.js';
 
 type Keys = Readonly<Record<string, string>>;
 
@@ -213,6 +214,8 @@ const CASES: readonly Case[] = [
     async breakCluster(rig) {
       await bootstrap(rig, ['m1'], { config: 'new', deleted: '1' });
       await rig.ctl('m1', 'del', 'deleted');
+      await rig.member('m1').stop();
+      await rig.start(['m1'], '--force-new-cluster');
       await bootstrap(rig, ['m2'], { config: 'old', deleted: '1', missing: '1' });
       const [, lease] = (await rig.ctl('m2', 'lease', 'grant', '600')).split(' ');
       await rig.ctl('m2', 'put', 'lock', 'holder', `--lease=${lease}`);
@@ -229,6 +232,7 @@ const CASES: readonly Case[] = [
     says: /Choose the cluster to keep/,
     keys: { config: 'new', missing: '1' },
     voters: 2,
+    check: async (rig) => expect([...(await rig.findings([])).keys()]).not.toContain('force-new-cluster'),
   },
   {
     title: 'the first side of a split is empty',
@@ -236,6 +240,10 @@ const CASES: readonly Case[] = [
     async breakCluster(rig) {
       await bootstrap(rig, ['m1'], {});
       await bootstrap(rig, ['m2'], { a: '1' });
+      // So the remedy must remove m1 before it can add it.
+      await rig.changeMembers(
+        `ETCDCTL_ENDPOINTS=${rig.member('m2').clientUrl} kontikictl member add m1 --learner --peer-urls=${rig.member('m1').peerUrl}`,
+      );
       return {};
     },
     says: /Keep cluster 2/,
@@ -337,7 +345,7 @@ const CASES: readonly Case[] = [
     async breakCluster(rig) {
       await bootstrap(rig, ALL, { a: '1' });
       await Promise.all([wipe(rig, 'm2'), wipe(rig, 'm3')]);
-      return { conditions: /can never be started/ };
+      return { conditions: /can never be started/, impossible: /^Start m\d, m\d, or repair/ };
     },
     says: /start m1 once with --force-new-cluster/,
     keys: { a: '1' },
@@ -345,7 +353,7 @@ const CASES: readonly Case[] = [
     async check(rig) {
       await rig.changeMembers(`kontikictl member add m2 --learner --peer-urls=${rig.member('m2').peerUrl}`);
       await rig.follow(await rig.finding('force-new-cluster'), {});
-      await rig.follow(await rig.finding('member-unstarted'), { conditions: /^Start it/, subject: 'm2' });
+      await rig.follow(await rig.finding('member-unstarted'), { subject: 'm2' });
       await expect.poll(() => rig.ctl('m2', 'get', 'a', '--consistency=s'), PATIENCE).toBe('a\n1\n');
     },
   },
@@ -356,7 +364,7 @@ const CASES: readonly Case[] = [
       await bootstrap(rig, ALL, { a: '1' });
       await wipe(rig, 'm1');
       await rig.member('m2').ready();
-      return { conditions: /^Only if its data is lost/ };
+      return { conditions: /^Only if its data is lost/, impossible: /^Start it again with its data/ };
     },
     says: /m1 is down/,
     keys: { a: '1' },
@@ -396,7 +404,7 @@ const CASES: readonly Case[] = [
   {
     title: 'a learner was added by mistake',
     rule: 'member-unstarted',
-    breakCluster: (rig) => addLearner(rig).then(() => ({ conditions: /by mistake/ })),
+    breakCluster: (rig) => addLearner(rig).then(() => ({ conditions: /by mistake/, impossible: /^Start it on a new/ })),
     says: /^(?!.*member promote)/,
     keys: { a: '1' },
     voters: 1,

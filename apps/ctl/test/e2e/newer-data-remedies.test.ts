@@ -2,6 +2,7 @@
 import { cpSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { freePorts, Links, PeerProxy } from '@kontiki-tools/harness';
 import { expect, it, onTestFinished } from 'vitest';
+import type { Action } from '../remedy-reader.js';
 import { RemedyRig } from '../remedy-rig.js';
 
 const MAJORITY = ['m1', 'm2'];
@@ -60,15 +61,28 @@ it.for([
 
     const finding = await rig.finding('ahead-of-leader');
     expect(finding.remedy[0]!.text).toMatch(/connections of m3 only after .* aside/);
+    let [mustRepair, copy] = [false, ''];
+    const repairLater: Action = [
+      /Repair the connections of m3 only after a step below has moved the data directory aside/,
+      () => {
+        mustRepair = true;
+      },
+    ];
+    // Without a leader m3 cannot export its keys, so the remedy leaves them in a copy.
+    const keepCopy: Action = [
+      /Keep the copy of m3/,
+      () => {
+        copy = readdirSync(rig.directory).find((name) => name.endsWith('.copy'))!;
+      },
+    ];
     await rig.follow(finding, {
       conditions: new RegExp(`keep the data of ${kept}`),
-      async beforeStep(text) {
-        if (/start all members|add m3 again/i.test(text)) links.heal();
+      actions: kept === 'm1' ? [repairLater, keepCopy] : [repairLater],
+      beforeStep(text) {
+        if (mustRepair && /start all members|add m3 again/i.test(text)) links.heal();
       },
     });
     if (kept === 'm1') {
-      // Without a leader m3 could not export its keys, so the remedy leaves them in a copy.
-      const copy = readdirSync(rig.directory).find((name) => name.endsWith('.copy'))!;
       await exportByGuide(rig, finding.guide!, copy);
       await rig.shell('kontikictl kv import rescued.json --skip-existing --skip-leased');
     }
@@ -99,8 +113,10 @@ it('the remedy recovers the missing keys, and overwrites none, if the wrong memb
   rig.plan(...ALL);
   await rig.start(ALL);
   await rig.ctl('m1', 'put', 'config', 'old');
+  await rig.ctl('m1', 'put', 'owner', 'old');
   await rig.member('m1').stop();
   await rig.member('m2').ready();
+  await rig.ctl('m2', 'put', 'owner', 'right');
   await rig.ctl('m2', 'put', 'missed', '1');
   // The write is in its WAL, and not yet in its database.
   await rig.member('m2').kill();
@@ -114,13 +130,22 @@ it('the remedy recovers the missing keys, and overwrites none, if the wrong memb
     conditions: /data still exists/,
     subject: 'm2',
     review: (preview) => previews.push(preview.match(/^[+!~] .*/gm)),
-    async beforeStep(text) {
-      if (/as the guide describes/.test(text))
-        await exportByGuide(rig, finding.guide!, rig.member('m2').dataDirectory, '--force-new-cluster');
-    },
+    actions: [
+      [
+        /To copy the missing keys, keep it stopped, and export it to rescued.json as the guide describes/,
+        () => exportByGuide(rig, finding.guide!, rig.member('m2').dataDirectory, '--force-new-cluster'),
+      ],
+      [
+        /Use `put` for those whose value in the file is right/,
+        async () => {
+          const [, value] = /"owner".*?"value": ?"(\w+)"/.exec(readFileSync(`${rig.directory}/rescued.json`, 'utf8'))!;
+          expect(await rig.ctl('m1', 'put', 'owner', value!, '--prev-kv')).toBe('OK\nowner\nold\n');
+        },
+      ],
+    ],
   });
-  expect(previews).toEqual([['! config', '+ missed']]);
-  await expectKeys(rig, MAJORITY, { config: 'forced', missed: '1' });
+  expect(previews).toEqual([['! config', '+ missed', '! owner']]);
+  await expectKeys(rig, MAJORITY, { config: 'forced', missed: '1', owner: 'right' });
 
   // The endpoint of m3 fails in the same way, but no member is forced any more.
   const findings = await rig.findings(['endpoint-stale'], `--endpoints=${rig.member('m3').clientUrl}`);

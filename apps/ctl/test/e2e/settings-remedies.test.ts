@@ -68,7 +68,6 @@ it('the advice on durability, quotas, compaction and addresses ends its findings
 
 it.skipIf(!HAS_IPV6).for(['http', 'https'])('the remedy closes open %s peer ports', async (scheme) => {
   await using rig = await RemedyRig.create();
-  await issueCertificates(rig);
   const flagsOf = new Map<string, readonly string[]>();
   for (const name of ALL) {
     const { peerPort } = rig.member(name);
@@ -89,12 +88,20 @@ it.skipIf(!HAS_IPV6).for(['http', 'https'])('the remedy closes open %s peer port
   await restart(ALL);
 
   await rig.follow(await rig.finding('open-peer-port'), {
-    async beforeStep(text) {
-      if (!text.startsWith('Restart')) return;
-      const names = text.match(/\bm\d\b/) ?? ALL;
-      for (const name of names) flagsOf.set(name, applyStep(text, flagsOf.get(name)!));
-      for (const group of text.includes('together') ? [names] : names.map((name) => [name])) await restart(group);
-    },
+    actions: [
+      [
+        /Give each member a certificate for its peer address, from one CA, for server and client authentication/,
+        () => issueCertificates(rig),
+      ],
+      [
+        /Restart (m\d|all members together|one member at a time) with ((?:--\S+ )+and (?:without --\S+|with unchanged URLs)|https:\/\/ in --\S+ and --\S+)/,
+        async (who, change) => {
+          const names = ALL.includes(who) ? [who] : ALL;
+          for (const name of names) flagsOf.set(name, applyStep(change, flagsOf.get(name)!));
+          for (const group of who.includes('together') ? [names] : names.map((name) => [name])) await restart(group);
+        },
+      ],
+    ],
   });
   await expect.poll(async () => [...(await rig.findings([])).keys()].join(), PATIENCE).not.toContain('peer');
   for (const name of ALL) expect((await rig.ctl(name, 'get', 'key', '--prefix')).match(/kept/g)).toHaveLength(writes);
@@ -173,7 +180,18 @@ it('the advice on expiring and invalid certificate files ends its findings witho
   const [url, day] = [`https://${member.endpoint}`, 86_400_000];
   const flags = [`--endpoints=${url}`, `--cacert=${member.directory}/ca`, '--command-timeout=30s'];
   const ctl = async (...args: readonly string[]): Promise<string> => (await runInProcess([...flags, ...args])).stdout;
-  const doctor = (): Promise<string> => ctl('doctor', '-w', 'json');
+  // While there is a problem, doctor uses half of its time. So it gets more only if an attempt was too short.
+  const findingWith = (text: string): Promise<Finding> => {
+    let seconds = 0;
+    return vi.waitFor(async () => {
+      seconds += 3;
+      const report = await ctl('doctor', '-w', 'json', `--command-timeout=${seconds}s`);
+      const { findings } = JSON.parse(report) as Diagnosis;
+      return (
+        findings.find(({ rule, evidence }) => [rule, ...evidence].join().includes(text)) ?? expect.unreachable(report)
+      );
+    }, PATIENCE);
+  };
   save('ca', authority.certificate);
   await issue('last-year', -365 * day, day);
   rig.plan('m1');
@@ -185,12 +203,11 @@ it('the advice on expiring and invalid certificate files ends its findings witho
   ]);
   await expect.poll(() => ctl('put', 'config', 'kept'), PATIENCE).toBe('OK\n');
 
-  const { findings } = JSON.parse(await doctor()) as Diagnosis;
-  const { remedy } = findings.find(({ evidence }) => evidence.join().includes('last-year'))!;
+  const { remedy } = await findingWith('last-year');
   expect(await ctl(...remedy[0]!.invocation!.argv.slice(1))).toMatch(/renew/i);
   save('cert', 'an interrupted copy');
-  await expect.poll(doctor, PATIENCE).toContain('certificate-files');
+  await findingWith('certificate-files');
   await issue('this-year', -day, 365 * day);
-  await expect.poll(doctor, PATIENCE).not.toMatch(/certificate-files|last-year/);
+  await expect.poll(() => ctl('doctor', '-w', 'json'), PATIENCE).not.toMatch(/certificate-files|last-year/);
   expect(await ctl('get', 'config')).toBe('config\nkept\n');
 });
