@@ -3,6 +3,7 @@ import {
   mkdirSync,
   mkdtempSync,
   readdirSync,
+  realpathSync,
   renameSync,
   rmSync,
   statSync,
@@ -42,7 +43,7 @@ it.skipIf(isWindows)('leaves a folder and all that is in it to its owner, and sa
     (path) => statSync(join(folder, path)).mode & 0o777,
   );
   expect(modes).toEqual([0o700, 0o700, 0o600, 0o644]);
-  expect(warned).toEqual([{ directory: data, changed: 3 }]);
+  expect(warned).toEqual([{ directory: realpathSync(data), changed: 3 }]);
 });
 
 it.skipIf(isWindows)('touches nothing that is not ours, nor the folder it is in', async () => {
