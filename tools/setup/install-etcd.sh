@@ -9,7 +9,8 @@ target="$PWD/.setup/etcd"
 pinned="$PWD/tools/setup/etcd"
 
 # build VERSION FOLDER MODULE=PROGRAM...: does nothing if the same versions were built before. Kubernetes' tests are built with the
-# same options, so that Go compiles what both need only once.
+# same options, so that Go compiles what both need only once. The compiler is faster with fewer garbage collections, and
+# without the debug information that the linker would drop.
 build() {
   local version=$1 folder=$2 stamp module; shift 2
   stamp=$(cat "$pinned/$version/go.mod" "$pinned/$version/go.sum" | cksum)
@@ -17,7 +18,8 @@ build() {
   command -v go >/dev/null || return 1
   mkdir -p "$folder" || return 1
   for module in "$@"; do
-    GOTOOLCHAIN=local CGO_ENABLED=0 go build -C "$pinned/$version" -trimpath -ldflags='-s -w' -o "$folder/${module#*=}" "${module%=*}" || return 1
+    GOTOOLCHAIN=local CGO_ENABLED=0 GOGC=400 go build -C "$pinned/$version" -trimpath -gcflags=all=-dwarf=false -ldflags='-s -w' \
+      -o "$folder/${module#*=}" "${module%=*}" || return 1
   done
   echo "$stamp" >"$folder/.pins"
   echo "etcd $("$folder/etcd" --version | sed -n 's/^etcd Version: //p') is in ${folder#"$PWD/"}"

@@ -1,8 +1,8 @@
 // Command check-manifests reads the files by which other programs run Kontiki, with the code of those programs:
 //
-//	check-manifests chart DIRECTORY < values.yaml   Helm renders the chart; the objects must have the types of Kubernetes
-//	check-manifests compose FILE                    Docker Compose
-//	check-manifests dockerfile FILE                 BuildKit's parser and linter
+//	check-manifests objects FILE      the types of Kubernetes; - is the standard input
+//	check-manifests compose FILE      Docker Compose
+//	check-manifests dockerfile FILE   BuildKit's parser and linter
 //
 // It prints what they understand, as JSON. Unknown fields and warnings are errors.
 package main
@@ -15,12 +15,12 @@ import (
 
 func main() {
 	commands := map[string]func(path string) (any, error){
-		"chart":      checkChart,
+		"objects":    checkObjects,
 		"compose":    checkCompose,
 		"dockerfile": checkDockerfile,
 	}
 	if len(os.Args) != 3 || commands[os.Args[1]] == nil {
-		fail(fmt.Errorf("usage: check-manifests chart|compose|dockerfile PATH"))
+		fail(fmt.Errorf("usage: check-manifests objects|compose|dockerfile PATH"))
 	}
 	result, err := commands[os.Args[1]](os.Args[2])
 	if err != nil {

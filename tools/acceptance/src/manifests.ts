@@ -22,12 +22,16 @@ export const hasHelm = helm !== undefined;
 const CHART = 'deploy/helm/kontiki';
 
 /**
- * Renders the chart. Without the checker Helm does it, which does not validate the objects.
+ * Renders and lints the chart with Helm. The checker, if it is installed, validates the objects.
  * @throws Error if Helm rejects the values, or Kubernetes would reject an object
  */
 export function renderChart(values: object | string = {}): readonly KubernetesObject[] {
   const input = typeof values === 'string' ? values : JSON.stringify(values);
-  return canCheckManifests ? (check('chart', CHART, input) as readonly KubernetesObject[]) : helmTemplate(input);
+  const manifests = runHelm(['template', 'kontiki', CHART], input);
+  runHelm(['lint', '--strict', CHART], input);
+  return canCheckManifests
+    ? (check('objects', '-', manifests) as readonly KubernetesObject[])
+    : parseObjects(manifests);
 }
 
 /** @param values  as YAML @throws Error if Helm or the chart rejects them */
@@ -41,17 +45,25 @@ export function helmTemplateOf(
   values: string,
   ...flags: readonly string[]
 ): readonly KubernetesObject[] {
-  const args = ['template', release, CHART, '--namespace=default', '--values=-', ...flags];
+  return parseObjects(runHelm(['template', release, CHART, ...flags], values));
+}
+
+function runHelm(command: readonly string[], values: string): string {
+  const args = [...command, '--namespace=default', '--values=-'];
   const { status, stdout, stderr } = spawnSync(helm!, args, { input: values, encoding: 'utf8', cwd: repositoryRoot });
-  if (status !== 0) throw new Error(stderr);
-  return parseAllDocuments(stdout).flatMap((document) => document.toJS() ?? []);
+  if (status !== 0) throw new Error(stdout + stderr);
+  return stdout;
+}
+
+function parseObjects(manifests: string): readonly KubernetesObject[] {
+  return parseAllDocuments(manifests).flatMap((document) => document.toJS() ?? []);
 }
 
 /**
  * Checks a file with the code of the program that reads it; see `manifests/main.go`.
  * @returns the content as that program understands it
  */
-export function check(kind: 'chart' | 'compose' | 'dockerfile', path: string, input = ''): unknown {
+export function check(kind: 'objects' | 'compose' | 'dockerfile', path: string, input = ''): unknown {
   const { status, stdout, stderr } = spawnSync(checker!, [kind, path], {
     input,
     encoding: 'utf8',

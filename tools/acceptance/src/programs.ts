@@ -11,7 +11,7 @@ const folders = [
 ];
 
 /** The remedy where `check-manifests` and `actionlint` are missing. */
-export const MANIFEST_CHECKERS = 'tools/setup/install-manifest-checkers.sh builds it in some minutes';
+export const MANIFEST_CHECKERS = 'tools/setup/install-manifest-checkers.sh brings it';
 
 /**
  * Finds an external program: installed for these tests, or on PATH.

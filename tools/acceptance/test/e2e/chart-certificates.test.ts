@@ -1,6 +1,6 @@
 /** What the chart renders for `tls.generate`. `npm run tool -- kubernetes chart-tls` runs it. */
 import { describe, expect, it } from 'vitest';
-import { canCheckManifests, hasHelm, type KubernetesObject, renderChart } from '../../src/manifests.js';
+import { hasHelm, type KubernetesObject, renderChart } from '../../src/manifests.js';
 
 const USERS_OF_TLS = { auth: { rootPasswordSecret: 'root' }, backup: { enabled: true } };
 const CLIENT = { client: { secret: 'kontiki-client-tls' } };
@@ -10,7 +10,7 @@ const isOfJobs = ({ metadata }: KubernetesObject): boolean => metadata.name.star
 const render = (values: object): readonly KubernetesObject[] =>
   renderChart(values).toSorted((a, b) => `${a.kind} ${a.metadata.name}`.localeCompare(`${b.kind} ${b.metadata.name}`));
 
-describe.skipIf(!canCheckManifests && !hasHelm)('tls.generate', () => {
+describe.skipIf(!hasHelm)('tls.generate', () => {
   it.each([
     [true, { ...CLIENT, ...PEER }],
     ['true', { ...CLIENT, ...PEER }],

@@ -6,14 +6,7 @@ import { delimiter, join } from 'node:path';
 import { Authority, repositoryRoot } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type LocalMember, startMembers } from '../../src/local-members.js';
-import {
-  canCheckManifests,
-  hasHelm,
-  helmTemplate,
-  helmTemplateOf,
-  type KubernetesObject,
-  renderChart,
-} from '../../src/manifests.js';
+import { hasHelm, helmTemplate, helmTemplateOf, type KubernetesObject, renderChart } from '../../src/manifests.js';
 
 const bin = join(repositoryRoot, 'bin');
 
@@ -46,7 +39,7 @@ const EVERYTHING = {
 const find = (objects: readonly KubernetesObject[], kind: string): KubernetesObject =>
   objects.find((object) => object.kind === kind)!;
 
-describe.skipIf(!canCheckManifests && !hasHelm)('the chart', () => {
+describe.skipIf(!hasHelm)('the chart', () => {
   it.each([1, 3, 5])('renders valid objects for %d members', (members) => {
     const objects = renderChart({ members });
     expect(objects.map(({ kind }) => kind).sort()).toEqual([
@@ -86,7 +79,7 @@ describe.skipIf(!canCheckManifests && !hasHelm)('the chart', () => {
     }
   });
 
-  it.skipIf(!hasHelm)('keeps the name of a release or a namespace a string', () => {
+  it('keeps the name of a release or a namespace a string', () => {
     const values = JSON.stringify({ fullnameOverride: 'store', backup: { enabled: true }, tls: { generate: true } });
     const text = JSON.stringify(helmTemplateOf('123', values, '--namespace=456'));
     expect(text).toContain('"app.kubernetes.io/instance":"123"');
@@ -192,7 +185,7 @@ describe.skipIf(!canCheckManifests && !hasHelm)('the chart', () => {
     expect(strategyOf({})).toBe('RollingUpdate');
   });
 
-  it.skipIf(!hasHelm)('refuses to upgrade such a cluster, with the reason', () => {
+  it('refuses to upgrade such a cluster, with the reason', () => {
     expect(() => helmTemplate('persistence: { enabled: false }', '--is-upgrade')).toThrow('would lose its data');
     for (const values of ['members: 3', '{ members: 1, persistence: { enabled: false } }']) {
       expect(helmTemplate(values, '--is-upgrade')).not.toEqual([]);
@@ -225,7 +218,7 @@ describe.skipIf(!canCheckManifests && !hasHelm)('the chart', () => {
   });
 });
 
-describe.skipIf(!canCheckManifests && !hasHelm)('the members of a chart with TLS and users', () => {
+describe.skipIf(!hasHelm)('the members of a chart with TLS and users', () => {
   let folder: string;
   let members: readonly LocalMember[] = [];
   let objects: readonly KubernetesObject[];

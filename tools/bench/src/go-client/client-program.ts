@@ -36,10 +36,14 @@ export class ClientProgram {
   constructor(directory: string) {
     this.#path = join(directory, 'sweep');
     const files = readdirSync(SOURCES).map((name) => join(SOURCES, name));
-    execFileSync('go', ['build', '-trimpath', '-ldflags=-s -w', '-o', this.#path, ...files], {
-      cwd: join(repositoryRoot, 'tools', 'setup', 'etcd', '3.7'),
-      env: { ...process.env, GOTOOLCHAIN: 'local', CGO_ENABLED: '0' },
-    });
+    execFileSync(
+      'go',
+      ['build', '-trimpath', '-gcflags=all=-dwarf=false', '-ldflags=-s -w', '-o', this.#path, ...files],
+      {
+        cwd: join(repositoryRoot, 'tools', 'setup', 'etcd', '3.7'),
+        env: { ...process.env, GOTOOLCHAIN: 'local', CGO_ENABLED: '0' },
+      },
+    );
   }
 
   static hasCompiler(): boolean {

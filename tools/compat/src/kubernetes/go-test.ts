@@ -53,7 +53,7 @@ export async function runGoTests(options: RunOptions): Promise<Tally> {
     const modFile = join(scratch, 'go.mod');
     for (const name of ['go.mod', 'go.sum']) copyFileSync(join(MODULE, name), join(scratch, name));
     appendFileSync(modFile, `\nreplace k8s.io/apiserver => ${JSON.stringify(copy)}\n`);
-    return await test(options, [`-modfile=${modFile}`, '-mod=mod', '-trimpath']);
+    return await test(options, [`-modfile=${modFile}`, '-mod=mod', '-trimpath', '-gcflags=all=-dwarf=false']);
   } finally {
     rmSync(scratch, { recursive: true, force: true });
   }
