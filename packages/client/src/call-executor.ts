@@ -25,11 +25,12 @@ import { EtcdError, isEtcdError } from './errors.js';
 import { History } from './history.js';
 import { createProbe, PROBE } from './history-probe.js';
 import type { CallEnd, Observer } from './observer.js';
+import type { OpenStream } from './open-stream.js';
 import { type Backoff, decideRetry, type Failure, outcomeOf, waitMs } from './policy/retry.js';
 import { ResponseCheck } from './response-check.js';
 import { RetryEvents } from './retry-events.js';
 import { type Credentials, Token } from './token.js';
-import type { MessageStream } from './transport.js';
+import { SILENCE_MS, TokenCheck } from './token-check.js';
 import { withTimeout } from './with-timeout.js';
 
 /** Options of every call. */
@@ -76,20 +77,6 @@ export interface CallsOptions {
   readonly metadata?: Metadata | (() => Metadata) | undefined;
 }
 
-export interface StreamEnd {
-  readonly error: EtcdError;
-  /** A new stream would fail in the same way. */
-  readonly isFinal: boolean;
-}
-
-export interface OpenStream {
-  readonly stream: MessageStream;
-  /** To be called with the first message. @returns what to await before that is used; it may reject */
-  succeeded(message: Uint8Array): Promise<void> | undefined;
-  /** To be called when the stream has failed: changes the endpoint, and renews a stale token. Never throws. */
-  failed(error: unknown): Promise<StreamEnd>;
-}
-
 /** Between a call and its observers: what they add, and what is known only at its end. */
 interface Trace {
   readonly metadata: Metadata;
@@ -118,6 +105,7 @@ export class CallExecutor {
   readonly #picker: EndpointPicker;
   readonly #clusters: ClusterCheck;
   readonly #token: Token | undefined;
+  readonly #tokenCheck: TokenCheck | undefined;
   readonly #metadata: CallMetadata;
   /** Why the latest authentication had to be retried, for the calls that wait for it. */
   #authenticationFailure: FailedAttempt | undefined;
@@ -134,6 +122,7 @@ export class CallExecutor {
     );
     this.#token = credentials && new Token(credentials, options.clock, (message) => this.unary(AUTHENTICATE, message));
     this.#metadata = new CallMetadata(options.metadata, options.requireLeader);
+    this.#tokenCheck = this.#token && new TokenCheck(this.#token, this.#metadata, this);
     this.responses = new ResponseCheck(this.history, options.isMonotonic, (limits) =>
       createProbe((message) => this.unary(PROBE, message, limits)),
     );
@@ -174,6 +163,7 @@ export class CallExecutor {
     const stream = unreachable === undefined ? target.transport.stream(path, options) : failedStream(unreachable);
     return {
       stream,
+      unanswered: () => this.#tokenCheck?.unanswered(target.transport, token) ?? false,
       succeeded: (message) => {
         this.#endpoints.succeeded(target);
         return this.#clusters.received(target.endpoint, message);
@@ -296,6 +286,8 @@ export class CallExecutor {
         }
       }
       if (this.#closed) throw closed();
+      const wasSilent = clock.monotonic() - nowMs >= Math.min(SILENCE_MS, attemptTimeoutMs / 2);
+      if (wasSilent && !failure.notProcessed) this.#tokenCheck?.unanswered(target.transport, token);
       if (signal?.aborted) throw canceled(signal, { endpoint: target.endpoint, attempts });
       leftMs = timeoutMs - (clock.monotonic() - startedMs);
       if (leftMs < 1) failure = atDeadline(failure);

@@ -1,8 +1,11 @@
+import type { Timer } from '@kontiki/std';
 import { isFinal } from './call-errors.js';
-import type { CallExecutor, OpenStream, StreamEnd } from './call-executor.js';
+import type { CallExecutor } from './call-executor.js';
 import { EtcdError } from './errors.js';
 import type { Mark } from './history.js';
+import type { OpenStream, StreamEnd } from './open-stream.js';
 import { waitMs } from './policy/retry.js';
+import { SILENCE_MS } from './token-check.js';
 import { headerOf } from './wire/header.js';
 
 /** Callbacks of the owner of a stream. */
@@ -28,6 +31,8 @@ export class ReconnectingStream {
   #open: OpenStream | undefined;
   #isLooping = false;
   #isIdle = false;
+  /** Set by the first request of a stream, and canceled by its first response. */
+  #silence: Timer | undefined;
 
   constructor(calls: CallExecutor, path: string, callbacks: StreamCallbacks) {
     this.#calls = calls;
@@ -55,7 +60,12 @@ export class ReconnectingStream {
 
   /** Dropped without a stream. Requests without a response must be sent again in `opened`. */
   send(message: Uint8Array): void {
-    this.#open?.stream.send(message);
+    const open = this.#open;
+    if (open === undefined) return;
+    this.#silence ??= this.#calls.options.clock.every(SILENCE_MS, () => {
+      if (open.unanswered()) this.reopen();
+    });
+    open.stream.send(message);
   }
 
   /** Closes the current stream, because its server hangs, and opens a new one. */
@@ -119,6 +129,7 @@ export class ReconnectingStream {
       this.#callbacks.opened();
       this.release();
       for (let messages = await stream.receive(); messages !== undefined; messages = await stream.receive()) {
+        if (!hasReceived) this.#silence?.cancel();
         const last = messages.at(-1);
         const doubt = hasReceived || last === undefined ? undefined : open.succeeded(last);
         if (doubt) await doubt;
@@ -132,6 +143,8 @@ export class ReconnectingStream {
       }
       throw new Error('the server ended the stream');
     } catch (error) {
+      this.#silence?.cancel();
+      this.#silence = undefined;
       if (this.#open !== open) return undefined;
       this.#open = undefined;
       stream.cancel();

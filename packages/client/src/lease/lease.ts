@@ -2,9 +2,11 @@ import { rpc } from '@kontiki/proto';
 import { type AsyncClosable, warnOnce } from '@kontiki/std';
 import { check, checkOptions, FLAG, type Kind, type KindsOf, required } from '../arguments.js';
 import { type CallExecutor, type Method, REQUEST_OPTIONS, type RequestOptions } from '../call-executor.js';
+import { canceled } from '../cancellation.js';
 import { DURATION, type Duration, toMs } from '../duration.js';
 import { EtcdError, isEtcdError } from '../errors.js';
 import { LEASE_ID, type LeaseId, leaseId } from '../ids.js';
+import { renewOnce } from './renew-once.js';
 import type { LeaseStream, TrackedLease } from './stream.js';
 
 /** Options of a new lease. */
@@ -27,6 +29,15 @@ export interface LeaseStatus {
   readonly grantedTtlMs: number;
   /** The keys of the lease, if requested. Absolute, without regard to namespaces. */
   readonly keys: readonly Uint8Array[];
+}
+
+/** A lease lasts for at least `leftMs` after `sentMs`. */
+interface Term {
+  readonly id: LeaseId;
+  readonly ttlMs: number;
+  readonly leftMs: number;
+  readonly sentMs: number;
+  readonly autoRenew: boolean;
 }
 
 export const TTL: Kind = {
@@ -66,11 +77,7 @@ export class Lease implements AsyncClosable {
   readonly #stream: LeaseStream;
 
   /** @internal */
-  constructor(
-    calls: CallExecutor,
-    stream: LeaseStream,
-    term: { id: LeaseId; ttlMs: number; leftMs: number; sentMs: number; autoRenew: boolean },
-  ) {
+  constructor(calls: CallExecutor, stream: LeaseStream, term: Term) {
     this.id = term.id;
     this.ttlMs = term.ttlMs;
     this.#calls = calls;
@@ -125,16 +132,41 @@ export async function grantLease(
   const id = chosen ?? randomId ?? leaseId(BigInt.asUintN(63, random.bits64()) || 1n);
   const message = rpc.LeaseGrantRequest.encode({ ID: id, TTL: Math.ceil(requestedMs / 1_000) }).finish();
   const sentMs = clock.monotonic();
+  let ttlMs: number;
   try {
-    const { TTL } = rpc.LeaseGrantResponse.decode(await calls.unary(GRANT, message, request));
-    const ttlMs = TTL * 1_000;
-    return new Lease(calls, stream, { id, ttlMs, leftMs: ttlMs, sentMs, autoRenew: keepAlive });
+    ttlMs = rpc.LeaseGrantResponse.decode(await calls.unary(GRANT, message, request)).TTL * 1_000;
   } catch (error) {
     // An earlier attempt has succeeded.
     if (chosen !== undefined || !isEtcdError(error, 'ALREADY_EXISTS') || error.attempts === 1) throw error;
-    const { grantedTtlMs } = await leaseStatus(calls, id, request);
-    return new Lease(calls, stream, { id, ttlMs: grantedTtlMs, leftMs: grantedTtlMs, sentMs, autoRenew: keepAlive });
+    ttlMs = (await leaseStatus(calls, id, request)).grantedTtlMs;
   }
+  return startLease(calls, stream, { id, ttlMs, leftMs: ttlMs, sentMs, autoRenew: keepAlive }, request);
+}
+
+/**
+ * A term counts from before the login and all retries of its call. If those have used up much of it, the lease is
+ * renewed first, so that no key is put with a lease that this client is about to give up.
+ *
+ * @throws EtcdError `DEADLINE_EXCEEDED` if the term is over and the renewal fails
+ */
+export async function startLease(
+  calls: CallExecutor,
+  stream: LeaseStream,
+  term: Term,
+  { signal, timeout = calls.options.timeoutMs }: RequestOptions = {},
+): Promise<Lease> {
+  const { clock } = calls.options;
+  const sentMs = clock.monotonic();
+  const elapsedMs = sentMs - term.sentMs;
+  if (!term.autoRenew || elapsedMs < term.ttlMs / 2) return new Lease(calls, stream, term);
+  const leftMs = await renewOnce(calls, term.id, Math.max(1, toMs(timeout, 'timeout') - elapsedMs), signal);
+  const latest = leftMs > 0 ? { ...term, leftMs, sentMs } : term;
+  if (signal?.aborted) throw canceled(signal);
+  if (clock.monotonic() < latest.sentMs + latest.leftMs) return new Lease(calls, stream, latest);
+  throw new EtcdError(
+    'DEADLINE_EXCEEDED',
+    'the lease was not confirmed within its ttl: try again, or use a longer ttl',
+  );
 }
 
 /** @throws EtcdError `LEASE_NOT_FOUND` */

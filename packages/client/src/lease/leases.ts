@@ -2,7 +2,7 @@ import { rpc } from '@kontiki/proto';
 import { checkOptions } from '../arguments.js';
 import { type CallExecutor, type Method, REQUEST_OPTIONS, type RequestOptions } from '../call-executor.js';
 import type { LeaseId } from '../ids.js';
-import { Lease, type LeaseStatus, leaseStatus, revokeLease, type StatusOptions } from './lease.js';
+import { type Lease, type LeaseStatus, leaseStatus, revokeLease, type StatusOptions, startLease } from './lease.js';
 import type { LeaseStream } from './stream.js';
 
 const LEASES: Method = { path: '/etcdserverpb.Lease/LeaseLeases', isRepeatable: true };
@@ -43,6 +43,6 @@ export class Leases {
   async adopt(id: LeaseId, options?: RequestOptions): Promise<Lease> {
     const sentMs = this.#calls.options.clock.monotonic();
     const { ttlMs: leftMs, grantedTtlMs: ttlMs } = await leaseStatus(this.#calls, id, options);
-    return new Lease(this.#calls, this.#stream, { id, ttlMs, leftMs, sentMs, autoRenew: true });
+    return startLease(this.#calls, this.#stream, { id, ttlMs, leftMs, sentMs, autoRenew: true }, options);
   }
 }
