@@ -59,6 +59,15 @@ it('a re-created cluster and an old machine keep their data, and report each oth
   expect(a.running.peerGuard.conflicts).toMatchObject([{ peerUrl: old.peerUrl, keys: 40, revision: 41 }]);
   expect(old.running.peerGuard.conflicts).toMatchObject([{ keys: 4 }, { keys: 4 }]);
   expect(a.running.membership.rebuilds()).toEqual([]);
+
+  // Clients that still have its endpoint must not use it, until the operator stops the other side.
+  old.kill();
+  old.start();
+  await settle(cluster);
+  expect(hostOf(cluster, old).running!.isServing).toBe(false);
+  for (const machine of [a, b]) machine.kill();
+  await settle(cluster);
+  expect(hostOf(cluster, old).running!.isServing).toBe(true);
 });
 
 it('an old machine takes no part in data checks, and its data outlasts a rebuild of its id', async () => {
@@ -79,7 +88,7 @@ it('a wiped majority knows of a member with keys only while that responds', asyn
   survivor.start();
   await settle(cluster);
   for (const { running } of [a, b]) expect(running.peerGuard.survivor?.peerUrl).toBe(survivor.peerUrl);
-  expect(survivor.running.peerGuard.survivor).toBeUndefined();
+  expect(hostOf(cluster, survivor).running!.isServing).toBe(true);
   survivor.kill();
   await settle(cluster);
   expect(a.running.peerGuard.survivor).toBeUndefined();

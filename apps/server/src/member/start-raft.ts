@@ -116,6 +116,7 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
     reportSnapshot: (id, delivered) => driver.reportSnapshot(id, delivered),
     // Messages for a founder that was replaced are addressed to its new id.
     reportMisaddressed: (message) => peerGuard.checkUnexpected(message),
+    reportOtherCluster: (id) => peerGuard.reportOtherCluster(id),
     reportProcessExit: (id) => driver.reportProcessExit(id),
     isRemoved: (id) => membership.isRemoved(id),
     onRemoved: removed,

@@ -10,6 +10,9 @@ const WAITING_FOR = {
   identity_conflict:
     'its cluster is new and empty, but a listed member has keys of an earlier cluster, so disks may have been lost. ' +
     'Run "kontikictl doctor" to recover those keys. If you have reset the cluster on purpose, stop that member',
+  other_cluster:
+    'another cluster runs at the addresses of most voters, and its gRPC clients must not choose this member. ' +
+    'Run "kontikictl doctor" to see what each side holds',
 } as const;
 
 export type GateState = keyof typeof WAITING_FOR | 'serving';
@@ -38,6 +41,8 @@ export interface GateFacts {
   readonly mayBeWiped?: boolean;
   /** In such a cluster: a listed voter has another cluster identity, and keys. */
   readonly hasSurvivor?: boolean;
+  /** Another cluster runs at the addresses of most voters. */
+  readonly isOutnumbered?: boolean;
   readonly uptimeMs: number;
   /** How long it has been without a leader; `undefined` while it has one. */
   readonly leaderlessMs: number | undefined;
@@ -50,7 +55,9 @@ export interface GateFacts {
 export function gateStateOf(facts: GateFacts): GateState {
   if (facts.hasSurvivor) return 'identity_conflict';
   const state = catchUpStateOf(facts);
-  return state === 'serving' && facts.mustEnableAuth ? 'enabling_auth' : state;
+  if (state !== 'serving') return state;
+  if (facts.mustEnableAuth) return 'enabling_auth';
+  return facts.isOutnumbered && !facts.hasCaughtUp ? 'other_cluster' : state;
 }
 
 function catchUpStateOf(facts: GateFacts): GateState {
@@ -85,6 +92,11 @@ export class ClientGate {
 
   get isOpen(): boolean {
     return this.#state === 'serving';
+  }
+
+  /** Whether calls are served. They may be while gRPC connections wait, so that operators can inspect the data by HTTP. */
+  get admitsCalls(): boolean {
+    return this.isOpen || this.#state === 'other_cluster';
   }
 
   /** Whether it is open and stays so, because the member has caught up. */

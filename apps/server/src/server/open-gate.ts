@@ -36,6 +36,7 @@ export function openGateWhenReady(
       mustEnableAuth: awaitsAuth && !auth.enabled,
       mayBeWiped: peerGuard.mayBeWiped,
       hasSurvivor: peerGuard.survivor !== undefined,
+      isOutnumbered: peerGuard.isOutnumbered,
       uptimeMs: nowMs - startedMs,
       leaderlessMs: leaderLostMs === undefined ? undefined : nowMs - leaderLostMs,
     });

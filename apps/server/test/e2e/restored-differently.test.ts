@@ -106,7 +106,10 @@ it.for(['of unknown origin', 'of an earlier restore'])(
     }
 
     for (const server of members) expect(await logs(server, /another cluster identity.*"remote-keys":\d/)).toBe(true);
-    await expect.poll(() => ctl(old, 'get', 'key', '--consistency=s', '--print-value-only')).toBe('mistake\n');
+    expect(await logs(old, /"state":"other_cluster"/)).toBe(true);
+    const body = JSON.stringify({ key: btoa('key'), serializable: true });
+    const response = await fetch(`${old.clientUrl}/v3/kv/range`, { method: 'POST', body });
+    expect(await response.text()).toContain(btoa('mistake'));
     for (const server of restored) expect(await ctl(server, 'get', 'key', '--print-value-only')).toBe('restored\n');
   },
 );

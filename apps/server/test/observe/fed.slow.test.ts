@@ -31,6 +31,8 @@ const NOT_SEEN = [
   'etcd_server_proposals_pending',
   // Needs repeated reads of more values than the usual cache holds.
   'kontiki_server_hot_cache_bytes',
+  // Needs a machine of another cluster.
+  'kontiki_server_identity_conflict_keys',
   // Needs hundreds of busy clients.
   'kontiki_server_flood_paced',
   // Needs a member at its budget: see test/memory-refusals.slow.test.ts.
