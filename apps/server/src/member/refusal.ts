@@ -54,7 +54,7 @@ function refusalError({ memberId, dataDir }: MemberStorage, finding: string): Ra
       '"Read the data of a refused member" in docs/reference/data-directory.md. ' +
       'To replace the member while a majority is healthy, first stop its ' +
       'service, because a restart on an empty directory could found a new cluster. Then run ' +
-      `"kontikictl member rebuild ${id}" against the other members, move its ${directories} away without deleting ` +
+      `"kontikictl member rebuild ${id}" against the other members (unless you have already added it anew), move its ${directories} away without deleting ` +
       'anything, and start it with the settings that the command prints. To undo this refusal, because you have put ' +
       'its latest files back, or because the other machines are the stale ones and you have stopped them for good, ' +
       `delete ${refusalMarkIn(dataDir.snap)} instead`,
