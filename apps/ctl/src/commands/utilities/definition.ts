@@ -93,7 +93,7 @@ export const utilityCommands: readonly Command[] = [
     description: `Prints a script that completes commands, flags and keys.
 
 Bash:        source <(kontikictl completion bash)
-Zsh:         source <(kontikictl completion zsh)
+Zsh:         autoload -Uz compinit && compinit && source <(kontikictl completion zsh)
 fish:        kontikictl completion fish | source
 PowerShell:  kontikictl completion powershell | Out-String | Invoke-Expression
 
