@@ -34,8 +34,11 @@ export class StatusLine implements Pick<Output, 'write' | 'isTerminal'> {
   }
 
   close(): void {
-    if (this.#text !== '') this.#draw('');
+    if (this.#text === '') return;
+    this.#draw('');
     this.#text = '';
+    // At once, because standard output has its own batch, which may be written first.
+    void this.#output.flushed();
   }
 
   #draw(text: string): void {
