@@ -34,6 +34,13 @@ const recipient = `--recipient=${await identityToRecipient(secret)}`;
 writeFileSync(join(folder, 'key'), secret);
 writeFileSync(join(folder, 'other-key'), await generateX25519Identity());
 
+// SeaweedFS delays uploads for about 15 seconds after its start, so it starts before the tests that do not need it.
+let s3: S3Server;
+beforeAll(async () => {
+  if (weed !== undefined) s3 = await S3Server.start(weed);
+}, 200_000);
+afterAll(() => s3?.dispose());
+
 interface Outcome {
   readonly code: number;
   readonly stdout: string;
@@ -310,13 +317,8 @@ describe.skipIf(findKontiki() === undefined)('with a member', () => {
   });
 
   describe.skipIf(weed === undefined)('and a real S3 server', () => {
-    let s3: S3Server;
     const withS3 = (...words: readonly string[]): Promise<Outcome> =>
       ctl({ ...s3.env, ETCDCTL_ENDPOINTS: member.endpoint }, ...words);
-    beforeAll(async () => {
-      s3 = await S3Server.start(weed!);
-    }, 200_000);
-    afterAll(() => s3?.dispose());
 
     let folders = 0;
     const create = async (): Promise<S3Storage> => {
