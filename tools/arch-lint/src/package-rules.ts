@@ -126,7 +126,7 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       // Beside the member: what the simulator does not run.
       ...['config/file.ts', 'audit/', 'tracing/main.ts', 'discovery/main.ts', 'discovery/registry-client.ts'],
       ...['console/', 'http/debug-vars.ts', 'http/metrics.ts', 'observability/kontikictl-command.ts'],
-      ...['cli/', 'embed/', 'main.ts', 'snapshot-worker-main.ts'],
+      ...['cli/', 'embed/', 'server/supervisor.ts', 'main.ts', 'snapshot-worker-main.ts'],
       ...['api-server', 'pod', 'reconcile', 'surroundings', 'volume', 'wait-for-cluster'].map(
         (name) => `kubernetes/${name}.ts`,
       ),
@@ -140,6 +140,7 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
         'member/peer-network.ts',
         'member/preload.ts',
         'peers/peer-http-client.ts',
+        'storage/identify-path.ts',
       ],
       ...['storage/gradual-removal.ts', 'storage/snapshot-worker-pool.ts', 'storage/snapshot-worker.ts'],
       // Listeners.

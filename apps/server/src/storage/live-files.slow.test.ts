@@ -5,7 +5,7 @@ import { openFileBackend } from '@kontiki/mvcc/files';
 import { Deferred } from '@kontiki/std';
 import { nodeFileSystem, systemClock } from '@kontiki/std/node';
 import { expect, it, onTestFinished } from 'vitest';
-import { identifyPath } from './file-loss.js';
+import { identifyPath } from './identify-path.js';
 import { LiveFiles } from './live-files.js';
 
 function setUp(identify: typeof identifyPath = identifyPath) {
