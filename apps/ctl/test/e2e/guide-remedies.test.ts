@@ -25,21 +25,23 @@ async function recoverRefused(rig: RemedyRig, name: string): Promise<readonly [s
   return [member.log(), readFileSync(`${rig.directory}/rescued.json`, 'utf8')];
 }
 
-it('a wiped founder is stopped even by a learner, and the writes that it has acknowledged can be recovered', async () => {
+it('a wiped founder is stopped by its earlier leader, and the writes that it has acknowledged can be recovered', async () => {
   await using rig = await RemedyRig.create();
-  const [founder, learner] = [rig.member('m1'), rig.member('m2')];
+  const [founder, others] = [rig.member('m1'), ['m2', 'm3']];
   rig.plan('m1');
-  await rig.start(['m1'], '--promote-learners-after=0');
-  rig.join('m2', await rig.changeMembers(`kontikictl member add m2 --learner --peer-urls=${learner.peerUrl}`));
-  await expect.poll(() => rig.ctl('m1', 'member', 'list'), PATIENCE).toContain(learner.clientUrl);
+  await rig.start(['m1'], '--strict-reconfig-check=false');
+  for (const name of others) {
+    rig.join(name, await rig.ctl('m1', 'member', 'add', name, `--peer-urls=${rig.member(name).peerUrl}`));
+    await rig.member(name).ready();
+  }
   await founder.kill();
-  learner.pause();
+  for (const name of others) rig.member(name).pause();
   rmSync(founder.dataDirectory, { recursive: true });
   rig.plan('m1');
   await rig.start(['m1']);
   await rig.ctl('m1', 'put', 'alone', 'acknowledged');
   await founder.kill();
-  learner.resume();
+  for (const name of others) rig.member(name).resume();
 
   const [message, keys] = await recoverRefused(rig, 'm1');
   expect(message).toContain('only in this directory');
