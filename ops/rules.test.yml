@@ -151,6 +151,10 @@ tests:
         values: 70+0x20
       - series: 'kontiki_server_identity_conflict_keys{job="kontiki", cluster="bad", instance="bad1", peer_url="http://m3:2380", side="local"}'
         values: 5+0x20
+      - series: 'kontiki_server_identity_conflicts{job="kontiki", cluster="bad", instance="bad1"}'
+        values: 1+0x20
+      - series: 'kontiki_server_identity_conflicts{job="kontiki", cluster="good", instance="good1"}'
+        values: 0+0x20
     promql_expr_test:
       - expr: count by (alertname, cluster) (ALERTS{alertstate="firing"})
         eval_time: 15m
@@ -160,20 +164,12 @@ tests:
       - alertname: KontikiIdentityConflict
         eval_time: 15m
         exp_alerts:
-          - exp_labels:
-              {
-                severity: critical,
-                job: kontiki,
-                cluster: bad,
-                instance: bad1,
-                peer_url: "http://m3:2380",
-                side: remote,
-              }
+          - exp_labels: { severity: critical, job: kontiki, cluster: bad, instance: bad1 }
             exp_annotations:
-              summary: Member bad1 and the server at http://m3:2380 belong to different clusters
+              summary: Member bad1 and a peer belong to different clusters
               description: >-
-                One side was created again or restored without the other. That server has 70 keys, and this member has 5.
-                Either side may have the data that you need.
+                One side was created again or restored without the other. The server at http://m3:2380 has 70 keys.
+                This member has 5. Either side may have the data that you need.
               guide: docs/troubleshooting.md#members-hold-different-data
   - name: a member stays in trouble
     interval: 1m

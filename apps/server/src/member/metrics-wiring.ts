@@ -112,9 +112,11 @@ export function registerMemberGauges(metrics: ServerMetrics, member: LocalMember
   service.rebuilds.readFrom(() => member.membership.rebuilds().filter(isRunning).length);
   service.authRevision.readFrom(() => member.auth.revision);
   metrics.onScrape((family) => {
+    const { conflicts } = member.peerGuard;
+    family('kontiki_server_identity_conflicts').value().set(conflicts.length);
     const keys = family('kontiki_server_identity_conflict_keys');
     keys.clear();
-    for (const conflict of member.peerGuard.conflicts) {
+    for (const conflict of conflicts) {
       keys.value(conflict.peerUrl, 'local').set(countKeys(member.store));
       keys.value(conflict.peerUrl, 'remote').set(conflict.keys ?? 0);
     }

@@ -136,6 +136,7 @@ export const METRICS: readonly MetricSpec[] = [
       'While a peer has another cluster identity: the keys on the `local` and the `remote` side',
       ['peer_url', 'side'],
     ],
+    ['kontiki_server_identity_conflicts', 'Peers that have another cluster identity'],
     ['kontiki_server_leader_priority', 'The value of --leader-priority'],
     [
       'kontiki_server_hot_cache_bytes',

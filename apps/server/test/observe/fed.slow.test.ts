@@ -33,6 +33,7 @@ const NOT_SEEN = [
   'kontiki_server_hot_cache_bytes',
   // Needs a machine of another cluster.
   'kontiki_server_identity_conflict_keys',
+  'kontiki_server_identity_conflicts',
   // Needs hundreds of busy clients.
   'kontiki_server_flood_paced',
   // Needs a member at its budget: see test/memory-refusals.slow.test.ts.

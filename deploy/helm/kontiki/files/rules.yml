@@ -107,12 +107,14 @@ groups:
           description: All writes are rejected until the damaged members are rebuilt.
           guide: docs/guides/damaged-member.md
       - alert: KontikiIdentityConflict
-        expr: kontiki_server_identity_conflict_keys{job="kontiki", side="remote"}
+        expr: kontiki_server_identity_conflicts{job="kontiki"} > 0
         labels: { severity: critical }
         annotations:
-          summary: Member {{ $labels.instance }} and the server at {{ $labels.peer_url }} belong to different clusters
+          summary: Member {{ $labels.instance }} and a peer belong to different clusters
           description: >-
-            One side was created again or restored without the other. That server has {{ $value }} keys, and this member has
+            One side was created again or restored without the other.
+            {{ range printf "kontiki_server_identity_conflict_keys{instance=%q, side='remote'}" $labels.instance | query }}The
+            server at {{ .Labels.peer_url }} has {{ .Value }} keys. {{ end }}This member has
             {{ with printf "kontiki_server_identity_conflict_keys{instance=%q, side='local'}" $labels.instance | query }}{{ . | first | value }}{{ end }}.
             Either side may have the data that you need.
           guide: docs/troubleshooting.md#members-hold-different-data
