@@ -8,11 +8,9 @@ const WAITING_FOR = {
   waiting_for_leader: 'it is waiting for a leader',
   enabling_auth: 'it must enable authentication first (--initial-root-password-file), which needs a quorum',
   identity_conflict:
-    'its cluster is new and empty, but a listed member has keys of an earlier cluster, so disks may have been lost. ' +
-    'Run "kontikictl doctor" to recover those keys. If you have reset the cluster on purpose, stop that member',
+    'its cluster is new and empty, but a listed member has keys of an earlier cluster, so disks may have been lost. Run "kontikictl doctor" to recover those keys. If you have reset the cluster on purpose, stop that member',
   other_cluster:
-    'another cluster runs at the addresses of most voters, and its gRPC clients must not choose this member. ' +
-    'Run "kontikictl doctor" to see what each side holds',
+    'another cluster runs at the addresses of most voters, and its gRPC clients must not choose this member. Run "kontikictl doctor" to see what each side holds',
 } as const;
 
 export type GateState = keyof typeof WAITING_FOR | 'serving';
