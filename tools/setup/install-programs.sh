@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Installs the programs of Debian and PyPI that the acceptance tests use: Prometheus, nginx and Python clients. They are
-# unpacked into .setup/programs; nothing is installed on the system, and no service is started. Programs that are not available
+# Installs the programs of Debian and PyPI that the acceptance tests use: Prometheus, nginx, logrotate and Python clients.
+# They are unpacked into .setup/programs; nothing is installed on the system, and no service is started. Programs that are not available
 # are listed, and their tests are skipped.
 set -uo pipefail
 cd "$(dirname "$0")/../.."
@@ -20,6 +20,14 @@ if [ ! -x "$target/usr/bin/prometheus" ] || [ ! -x "$target/usr/sbin/nginx" ]; t
     echo "Prometheus and nginx are in .setup/programs"
   else
     echo "could not bring Prometheus and nginx: their tests will say they were skipped"
+  fi
+fi
+
+if [ ! -x "$target/usr/sbin/logrotate" ]; then
+  if command -v apt-get >/dev/null && { unpack logrotate libpopt0 || { apt-get -qq update && unpack logrotate libpopt0; }; }; then
+    echo "logrotate is in .setup/programs"
+  else
+    echo "could not install logrotate: its tests will say they were skipped"
   fi
 fi
 

@@ -52,6 +52,7 @@ const REMARKS: readonly RegExp[] = [
   /The leader could overwrite that data|The guide shows how to list and recover its keys/,
   /Writes that only the lost members had are gone then/,
   /Writes pause, because restarted members may reject the old certificates/,
+  /This deletes the oldest audit lines beyond that size/,
   // The test decides these with its conditions and its subject.
   /Choose the (?:data|cluster) to keep, by what each (?:member )?holds/,
   /Keep the data of m\d: no other member has any|Keep cluster \d: no other has any data/,
@@ -123,6 +124,10 @@ export async function followRemedy(rig: Rig, remedy: readonly Step[], choices: C
       async () => {
         preview = await run();
       },
+    ],
+    [
+      /Restart one member at a time with --audit-log-max-bytes=(\w+)/,
+      (size) => restart(rig.running, '--audit-log-max-bytes', size),
     ],
     [/Remove those from the file/, () => choices.review?.(preview, join(rig.directory, step.invocation!.argv[3]!))],
     [

@@ -43,7 +43,7 @@ it('records the branches that were taken, and a revision only for a change', asy
     });
     await kv.deleteRange({ key: key('x') });
     await kv.deleteRange({ key: key('a'), rangeEnd: key('z') });
-    await kv.txn({ compare: [isAt('a', 9)] });
+    await kv.txn({ compare: [isAt('a', 9)], success: [nested({ failure: [put('a')] })] });
   });
   expect(lines.map(({ revision }) => revision)).toEqual([2, undefined, 3, undefined, 4, undefined]);
   expect(lines).toMatchObject([

@@ -2,6 +2,7 @@ import { type Cluster, clustersOf, type Member } from './clusters.js';
 import type { Facts } from './facts.js';
 import type { Diagnosis, Finding } from './finding.js';
 import { checkAddresses } from './rules/addresses.js';
+import { checkAuditLogs } from './rules/audit-log.js';
 import { checkAvailability } from './rules/availability.js';
 import { checkCertificates } from './rules/certificates.js';
 import { checkChecklist } from './rules/checklist.js';
@@ -23,6 +24,7 @@ const CLUSTER_RULES = [
   checkAddresses,
   checkAvailability,
   checkData,
+  checkAuditLogs,
   checkStorage,
   checkPrefixQuotas,
   checkPerformance,

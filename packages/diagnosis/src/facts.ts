@@ -90,6 +90,7 @@ export interface IdentityConflict extends Optional<{ revision: number; keys: num
 
 /** With authentication, only root gets these parts. */
 interface RootReport {
+  auditLog: AuditLogUsage;
   settings: ReportedSettings;
   troubleReasons: Readonly<Record<string, string>>;
   sizes: { readonly liveBytes: number; readonly historyBytes: number };
@@ -125,6 +126,13 @@ interface RaftFacts {
   /** The state in which a member of Kontiki does not serve clients yet. */
   waitingState: string;
   roundTrips: Histogram;
+}
+
+/** `recentBytes` were written in the last `recentSeconds`. */
+export interface AuditLogUsage
+  extends Readonly<Record<'bytes' | 'freeBytes' | 'recentBytes' | 'recentSeconds', number>> {
+  readonly maxBytes?: number;
+  readonly hasFirstLine: boolean;
 }
 
 /** A limit of 0 means that there is none. */

@@ -44,7 +44,7 @@ it("a quota survives a backup and restore, and each of doctor's remedies lets a 
   expect(await ctl('role list')).toBe('');
 });
 
-it("a tenant can neither change quotas nor see another's, and changes are audited", async () => {
+it("a tenant can neither change quotas nor see another's, and changes are audited in a log that doctor limits", async () => {
   await using rig = await RemedyRig.create();
   const [metricsUrl, auditLog] = [`http://127.0.0.1:${await freePorts(1)}`, `${rig.directory}/audit.log`];
   const ctl = await startMember(
@@ -70,6 +70,8 @@ it("a tenant can neither change quotas nor see another's, and changes are audite
   const forClients = await scrape(rig.member('m1').clientUrl);
   expect(forClients).toContain('kontiki_prefix_quota_highest_usage_ratio 0.57');
   expect(forClients).not.toContain('theirs/');
+  await rig.follow(await rig.finding('audit-log-growth', '--user=root:pw'), {});
+  expect([...(await rig.findings([], '--user=root:pw')).keys()]).not.toContain('audit-log-growth');
   await rig.member('m1').stop();
   expect(readFileSync(auditLog, 'utf8')).toMatch(/Quotas\/Set.*theirs\/.*"maxKeys":7/);
 });

@@ -1,31 +1,17 @@
 import { randomBytes } from 'node:crypto';
-import {
-  appendFileSync,
-  closeSync,
-  existsSync,
-  fstatSync,
-  openSync,
-  readdirSync,
-  readSync,
-  statSync,
-  truncateSync,
-} from 'node:fs';
-import { basename, dirname, extname, join } from 'node:path';
-import { LogSink, RotatingFile } from '@kontiki/daemon/log';
-import type { Clock, Logger } from '@kontiki/std';
-import { ChainedTarget } from './chained-target.js';
+import { appendFileSync, closeSync, existsSync, fstatSync, openSync, readSync, statSync, truncateSync } from 'node:fs';
+import { LogSink } from '@kontiki/daemon/log';
+import type { Clock, Timer } from '@kontiki/std';
+import { type AuditFileOptions, AuditFiles } from './audit-files.js';
+import { type AuditDiskUsage, measureDiskUsage } from './disk-usage.js';
 import type { Effect } from './effects.js';
-import { CHAIN_START, type ChainPosition, positionOf } from './hash-chain.js';
 import { describeKeys, describeWrites, type KeyAccess, type KeyPolicy, MAX_LISTED, MAX_TEXT_LENGTH } from './keys.js';
+import { RepeatedRefusals } from './repeated-refusals.js';
 import type { Target } from './subjects.js';
 
-export interface AuditLogOptions {
-  readonly path: string;
+export interface AuditLogOptions extends AuditFileOptions {
   readonly keys: KeyPolicy;
-  /** Size at which a new file is started. All files are kept. */
-  readonly maxMegabytes: number;
   readonly clock: Clock;
-  readonly logger: Logger;
 }
 
 export interface AuditedCall extends Readonly<Partial<Pick<Effect, 'succeeded' | 'nested' | 'deleted' | 'written'>>> {
@@ -40,6 +26,8 @@ export interface AuditedCall extends Readonly<Partial<Pick<Effect, 'succeeded' |
   /** Number of further key ranges. */
   readonly omittedKeys?: number;
   readonly result: string;
+  /** Whether the call has failed and certainly changed nothing. Its repetitions are only counted. */
+  readonly isRefusal?: boolean;
   /** Whether keys were changed. */
   readonly outcome?: 'changed' | 'unchanged' | 'unknown' | undefined;
   /** The revision that the call has made. For a read-only method, that of its response. */
@@ -49,6 +37,8 @@ export interface AuditedCall extends Readonly<Partial<Pick<Effect, 'succeeded' |
 /** Lines of `/console/audit.json`. */
 const MAX_RECENT = 500;
 const MAX_RECENT_LENGTH = 4 * 1024 * 1024;
+const COUNT_INTERVAL_MS = 60_000;
+const MEASURE_TIMEOUT_MS = 1000;
 const LINE_START = '{"time":';
 /** Longer than any line. */
 const TAIL_BYTES = 1024 * 1024;
@@ -61,29 +51,33 @@ export class AuditLog {
   /** Identifies this start of the member. Revisions alone are ambiguous, because they repeat after a restore. */
   readonly run: string = randomBytes(9).toString('base64url');
   readonly #options: AuditLogOptions;
+  readonly #files: AuditFiles;
   readonly #sink: LogSink;
+  readonly #refusals = new RepeatedRefusals((fields) => this.#sink.write(this.#line(fields)));
+  readonly #countTimer: Timer;
   readonly #recent: string[] = [];
   #recentLength = 0;
+  #measuring: Promise<void> | undefined;
+  #diskUsage: AuditDiskUsage | undefined;
 
   /** @throws the errors of `fs.openSync` */
   constructor(options: AuditLogOptions) {
     this.#options = options;
-    const { path, maxMegabytes, logger } = options;
-    const partialLine = removePartialLine(path);
-    const rotation = { maxMegabytes, maxAgeDays: 0, maxBackups: 0, localTime: false, compress: false };
-    const file = new RotatingFile(path, rotation, (error) =>
-      logger.warn('rotation of the audit log failed', { error: String(error) }),
-    );
-    const target = new ChainedTarget(file, lastPositionOf(path), (line) => this.#remember(line));
-    this.#sink = new LogSink(target, (count) => this.#line({ event: 'lines were lost', count }));
+    const partialLine = removePartialLine(options.path);
+    this.#files = new AuditFiles(options, {
+      format: (fields) => this.#line(fields),
+      onWritten: (line) => this.#remember(line),
+    });
+    this.#countTimer = options.clock.every(COUNT_INTERVAL_MS, () => this.#refusals.flush());
+    this.#sink = new LogSink(this.#files, (count) => this.#line({ event: 'lines were lost', count }));
     this.#sink.write(this.#line({ event: 'begins', partialLine }));
   }
 
-  record({ target, keys, written = [], omittedKeys = 0, nested, ...call }: AuditedCall): void {
+  record({ target, keys, written = [], omittedKeys = 0, nested, isRefusal, ...call }: AuditedCall): void {
     const { lists, omitted } = describeWrites(written, this.#options.keys);
     lists.at(-1)!.push(...(describeKeys(keys, this.#options.keys, omittedKeys + omitted) ?? []));
     for (const [at, list] of lists.entries()) {
-      const line = this.#line({
+      const fields = {
         ...call,
         nested: at === 0 ? nested : undefined,
         run: call.outcome === 'changed' ? this.run : undefined,
@@ -91,8 +85,10 @@ export class AuditLog {
         keys: list.length > 0 ? list : undefined,
         omittedWrites: (at === 0 && written.length > 0 && omittedKeys + omitted) || undefined,
         ...(lists.length > 1 && { part: at + 1, parts: lists.length }),
-      });
-      this.#sink.write(line);
+      };
+      // A client that retries may use a new port each time.
+      const refusal = isRefusal && { ...fields, from: call.from.replace(/:\d+$/, '') };
+      if (!refusal || !this.#refusals.count(refusal, this.#options.clock.now())) this.#sink.write(this.#line(fields));
     }
   }
 
@@ -101,8 +97,34 @@ export class AuditLog {
     return this.#recent;
   }
 
+  /** 0 if this process has deleted no file. */
+  get lastExpiredLine(): number {
+    return this.#files.lastExpiredLine;
+  }
+
+  /** Measures the files. If the disk is slow or fails, the result is the previous one, if any. */
+  async diskUsage(): Promise<AuditDiskUsage | undefined> {
+    const measuring = (this.#measuring ??= this.#measure());
+    await new Promise<void>((resolve) => {
+      const timer = this.#options.clock.after(MEASURE_TIMEOUT_MS, resolve);
+      void measuring.then(resolve).then(() => timer.cancel());
+    });
+    return this.#diskUsage;
+  }
+
   close(): Promise<void> {
+    this.#countTimer.cancel();
+    this.#refusals.flush();
     return this.#sink.close();
+  }
+
+  async #measure(): Promise<void> {
+    try {
+      this.#diskUsage = await measureDiskUsage(this.#options, this.#options.clock.now());
+    } catch (error) {
+      this.#options.logger.warn('cannot measure the size of the audit log', { error: String(error) });
+    }
+    this.#measuring = undefined;
   }
 
   #line(fields: object): string {
@@ -142,25 +164,6 @@ function removePartialLine(path: string): string | undefined {
   }
   appendFileSync(path, '\n');
   return undefined;
-}
-
-/** The end of the chain: in the file, or if that is empty, in the file before it. */
-function lastPositionOf(path: string): ChainPosition {
-  const stem = `${basename(path, extname(path))}-`;
-  const rotated = existsSync(dirname(path))
-    ? readdirSync(dirname(path)).filter((name) => name.startsWith(stem) && name.endsWith(extname(path)))
-    : [];
-  const newest = rotated.sort().at(-1);
-  const files = newest === undefined ? [path] : [path, join(dirname(path), newest)];
-  for (const file of files) {
-    const position = existsSync(file) ? positionOf(lastLineOf(file)) : undefined;
-    if (position !== undefined) return position;
-  }
-  return CHAIN_START;
-}
-
-function lastLineOf(path: string): string {
-  return readEndOf(path).toString().split('\n').at(-2) ?? '';
 }
 
 function readEndOf(path: string): Buffer {

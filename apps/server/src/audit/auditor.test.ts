@@ -114,3 +114,16 @@ it.each([
   audit.ended(CALL, rpc.PutRequest.create({ key: bytes('k') }), errors.GrpcCode[status], undefined);
   expect(lines).toMatchObject([{ outcome, revision: undefined }]);
 });
+
+it.each([
+  ['alarm', rpc.MaintenanceDefinition, rpc.AlarmRequest.create()],
+  ['txn', rpc.KVDefinition, rpc.TxnRequest.create({ success: [{ request: { $case: 'requestRange', value: {} } }] })],
+  ['leader', election.ElectionDefinition, election.LeaderRequest.create()],
+] as const)('treats a poll with %s as a read', (name, definition, request) => {
+  const results: string[] = [];
+  for (const reads of [false, true]) {
+    const audit = new Auditor({ record: ({ result }) => results.push(result) }, reads).of(definition, name);
+    for (const code of [0, errors.GrpcCode.PermissionDenied]) audit.ended(CALL, request, code, undefined);
+  }
+  expect(results).toEqual(['PermissionDenied', 'OK', 'PermissionDenied']);
+});

@@ -1,6 +1,6 @@
 import type { Access, Identity } from '@kontiki/auth';
 import { type KeyRange, single } from '@kontiki/mvcc';
-import { errors, type ServiceDefinition } from '@kontiki/proto';
+import { errors, rpc, type ServiceDefinition } from '@kontiki/proto';
 import { type AccessRule, type Caller, checkRule, ruleOf } from '@kontiki/rules';
 import type { AuditedCall, AuditLog } from './audit-log.js';
 import { EFFECTS, type Executed } from './effects.js';
@@ -28,8 +28,17 @@ const READ_METHODS: ReadonlySet<string> = new Set([
   'Auth/RoleGet',
   'Auth/RoleList',
   'Health/Check',
+  'Health/List',
   'Health/Watch',
+  'Election/Leader',
+  'Election/Observe',
 ]);
+
+/** Recognizes the read-only requests of methods that can also write. */
+const READ_REQUESTS: Readonly<Record<string, (request: never) => boolean>> = {
+  'KV/Txn': onlyReads,
+  'Maintenance/Alarm': ({ action }: rpc.AlarmRequest) => action === rpc.AlarmRequest_AlarmAction.GET,
+};
 
 /** A request that ends with one of these may have been applied, or may be applied later. */
 const UNCERTAIN_RESULTS: ReadonlySet<string> = new Set([
@@ -82,20 +91,24 @@ export class Auditor {
   of(definition: ServiceDefinition, name: string): MethodAudit {
     const method = `${definition.name}/${definition.methods[name]!.name}`;
     const rule = ruleOf(definition, name);
-    const isRead = READ_METHODS.has(method);
-    const logsOnlyRejections = !this.#reads && isRead;
+    const isReadMethod = READ_METHODS.has(method);
+    const isRead = (request: unknown): boolean =>
+      isReadMethod || (request !== undefined && READ_REQUESTS[method]?.(request as never) === true);
     const effectOf = EFFECTS[method];
     const describe = describerOf(definition, name);
     const record = (
       { by, peer }: CompletedCall,
+      request: unknown,
       code: number,
       subject: (result: string) => CallSubject,
       revision?: number,
     ): void => {
       const isRejected = code === errors.GrpcCode.PermissionDenied || code === errors.GrpcCode.Unauthenticated;
-      if (logsOnlyRejections && !isRejected) return;
+      if (!this.#reads && !isRejected && isRead(request)) return;
       const result = Object.entries(errors.GrpcCode).find(([, number]) => number === code)?.[0] ?? String(code);
-      this.#log.record({ method, user: by?.user, from: peer, result, revision, ...subject(result) });
+      const described = subject(result);
+      const isRefusal = result !== 'OK' && !UNCERTAIN_RESULTS.has(result) && described.outcome !== 'changed';
+      this.#log.record({ method, user: by?.user, from: peer, result, revision, isRefusal, ...described });
     };
     return {
       ended(call, request, code, revision, response) {
@@ -103,29 +116,36 @@ export class Auditor {
           if (request === undefined) return { keys: [] };
           const { target, keys = [] } = describe(request, response);
           const all = [...keysOf(rule, request), ...keys];
-          if (isRead || !UNCERTAIN_RESULTS.has(result)) return { outcome: effectOf && 'unchanged', target, keys: all };
+          if (isRead(request) || !UNCERTAIN_RESULTS.has(result))
+            return { outcome: effectOf && 'unchanged', target, keys: all };
           const written = all.flatMap(({ access, range }) => (access === 'write' ? [range] : []));
           return { outcome: 'unknown', target, written, keys: all.filter(({ access }) => access !== 'write') };
         };
         // The header of any response has the latest revision, whoever has made it.
-        record(call, code, subject, isRead ? revision : undefined);
+        record(call, request, code, subject, isReadMethod ? revision : undefined);
       },
       executed(call, request, code, revision, result) {
         const effect = effectOf?.(request as never, result);
         const hasChanged = effect !== undefined && effect.written.length > 0;
         const outcome = effect && (hasChanged ? 'changed' : 'unchanged');
         const subject: CallSubject = { outcome, keys: [], ...effect, target: describe(request, result).target };
-        record(call, code, () => subject, hasChanged ? revision : undefined);
+        record(call, request, code, () => subject, hasChanged ? revision : undefined);
       },
       openStream() {
         const requests = new StreamRequests(describe);
         return {
           received: (request) => requests.add(request),
-          ended: (call, code) => record(call, code, () => requests.subject),
+          ended: (call, code) => record(call, undefined, code, () => requests.subject),
         };
       },
     };
   }
+}
+
+function onlyReads({ success, failure }: rpc.TxnRequest): boolean {
+  const reads = ({ request }: rpc.RequestOp): boolean =>
+    request?.$case === 'requestRange' || (request?.$case === 'requestTxn' && onlyReads(request.value));
+  return success.every(reads) && failure.every(reads);
 }
 
 /** The first key ranges and leases that the requests of a stream name. */

@@ -22,8 +22,23 @@ export interface LineFilter {
   isDone?(): boolean;
 }
 
-/** Selects the calls that contain a text in any case, or that wrote a range with the key of that name. */
+/** Further words are searched as one phrase. */
+const MAX_WORDS = 16;
+
+/** Selects the calls that match each word of a text, or the whole text, which may be a key with spaces. */
 export function textFilter(wanted: string): LineFilter {
+  const whole = phraseFilter(wanted);
+  if (!/\s/.test(wanted)) return whole;
+  const words = wanted.trim().split(/\s+/);
+  if (words.length > MAX_WORDS) words.push(words.splice(MAX_WORDS).join(' '));
+  const [first, ...others] = words.map(phraseFilter);
+  return {
+    select: (text) => (others.every((word) => word.select(text)) && first!.select(text)) || whole.select(text),
+  };
+}
+
+/** Selects the calls that contain a text in any case, or that wrote a range with the key of that name. */
+function phraseFilter(wanted: string): LineFilter {
   const lower = wanted.toLowerCase();
   const key = Buffer.from(wanted);
   const hash = hashed(key.toString('latin1'));

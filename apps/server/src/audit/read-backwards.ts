@@ -1,76 +1,44 @@
-import { constants } from 'node:fs';
-import { type FileHandle, open, readdir } from 'node:fs/promises';
-import { basename, dirname, extname, join } from 'node:path';
+import { listRotated, openListed } from './file-list.js';
+import { type Chunk, StoredFile } from './stored-file.js';
 
-/** A place between two lines. The file is named by its inode, which a rotation does not change. */
+/** A place between two lines. */
 export interface Place {
-  readonly inode: string;
+  /** The hash of the file's first line. */
+  readonly file: string;
   readonly offset: number;
 }
 
-export interface Chunk {
-  /** Whole lines, newest first. */
-  readonly lines: readonly string[];
-  /** Before the oldest of them. */
-  readonly place: Place;
-  readonly bytes: number;
-}
-
-/** Other work of the member runs between two reads. */
-const CHUNK_BYTES = 64 * 1024;
-/** A longer line is skipped. */
-const MAX_LINE_BYTES = 1024 * 1024;
-const NEWLINE = 10;
-
-/** Reads a log and its rotated files from the end, or from `from`. Compressed files are left out. */
-export async function* readBackwards(path: string, from?: Place): AsyncGenerator<Chunk> {
-  const seen = new Set<string>();
-  for await (const name of filesOf(path)) {
-    // The log may be a named pipe.
-    const file = await open(name, constants.O_RDONLY | constants.O_NONBLOCK).catch((error: NodeJS.ErrnoException) => {
-      // The caller notices a deleted older file by the numbers of the lines.
-      if (error.code !== 'ENOENT' || name === path) throw error;
-    });
-    if (file === undefined) continue;
+/** Reads a log and its rotated files from the end, or from `from`. The numbers of the lines show a missing file. */
+export async function* readBackwards(path: string, from?: Place): AsyncGenerator<Chunk & Place> {
+  async function* read(stored: StoredFile, file: string): AsyncGenerator<Chunk & Place> {
+    for await (const chunk of stored.backwards(file === from?.file ? from.offset : undefined)) yield { ...chunk, file };
+  }
+  const current = await StoredFile.open(path);
+  let currentHash: string | undefined;
+  try {
+    currentHash = (await current.firstLine())?.hash;
+    if (currentHash !== undefined && (from?.file ?? currentHash) === currentHash) yield* read(current, currentHash);
+  } finally {
+    await current.close();
+  }
+  // The folder is listed after the current file was read, so a rotation meanwhile hides no file.
+  const files = (await listRotated(path)).reverse();
+  const startHash = from?.file ?? currentHash;
+  const at = files.findIndex(({ first }) => first.hash === startHash);
+  if (at < 0 && startHash !== currentHash) return;
+  for (const listed of files.slice(startHash === currentHash ? at + 1 : at)) {
+    const { hash } = listed.first;
+    const stored = (await openListed(listed)) ?? (await openRenamed(path, hash));
+    if (stored === undefined) continue;
     try {
-      const stats = await file.stat({ bigint: true });
-      if (!stats.isFile()) throw new Error(`${name} is not a regular file`);
-      const [inode, size] = [String(stats.ino), Number(stats.size)];
-      if (seen.has(inode)) continue;
-      seen.add(inode);
-      if (from !== undefined && !seen.has(from.inode)) continue;
-      yield* chunksOf(file, { inode, offset: inode === from?.inode ? Math.min(from.offset, size) : size });
+      yield* read(stored, hash);
     } finally {
-      await file.close();
+      await stored.close();
     }
   }
 }
 
-/** Newest first. The folder is listed after the current file was read, so a rotation meanwhile hides no file. */
-async function* filesOf(path: string): AsyncGenerator<string> {
-  yield path;
-  const extension = extname(path);
-  const stem = `${basename(path, extension)}-`;
-  for (const name of (await readdir(dirname(path))).sort().reverse()) {
-    const time = name.slice(stem.length, name.length - extension.length);
-    if (name === stem + time + extension && /^\d{4}-\d\d-\d\dT[\d.-]{12}$/.test(time)) yield join(dirname(path), name);
-  }
-}
-
-async function* chunksOf(file: FileHandle, { inode, offset }: Place): AsyncGenerator<Chunk> {
-  let buffer = Buffer.allocUnsafe(CHUNK_BYTES);
-  for (let end = offset; end > 0; ) {
-    const start = Math.max(0, end - buffer.length);
-    const bytes = buffer.subarray(0, (await file.read(buffer, 0, end - start, start)).bytesRead);
-    const first = start === 0 ? 0 : bytes.subarray(0, -1).indexOf(NEWLINE) + 1;
-    const hasLineStart = start === 0 || first > 0;
-    if (!hasLineStart && buffer.length < MAX_LINE_BYTES) {
-      buffer = Buffer.allocUnsafe(2 * buffer.length);
-      continue;
-    }
-    end = start + first;
-    // Text after the last newline is still being written.
-    const lines = hasLineStart ? bytes.toString('utf8', first).split('\n').slice(0, -1).reverse() : [];
-    yield { lines, place: { inode, offset: end }, bytes: bytes.length };
-  }
+async function openRenamed(path: string, hash: string): Promise<StoredFile | undefined> {
+  const listed = (await listRotated(path)).find(({ first }) => first.hash === hash);
+  return listed && openListed(listed);
 }

@@ -70,3 +70,17 @@ it('takes no author from a line of the old format or of another history', async 
   ]);
   expect((await search({ revisions: '2,3' })).lines).toMatchObject([{ user: 'ann', revision: 2 }]);
 });
+
+it('finds the calls that match all words, in any order', async () => {
+  const found = [call('team/a', { user: 'ann' }), call('[team/, team0)', { user: 'ann' }), call(hashed('team/a ann'))];
+  write('audit.log', 1, [...found, call('team/a', { user: 'bob' }), call('b', { user: 'ann' })]);
+  expect((await search({ text: 'team/a ann' })).lines.reverse()).toMatchObject(found);
+});
+
+it('searches a time range, and no older files', async () => {
+  const time = (day: number): string => `2027-01-0${day}T00:00:00.000Z`;
+  const calls = [1, 2, 3, 4].map((day) => call('a', { time: time(day) }));
+  write('audit.log', 50, calls);
+  expect(await search({ since: time(2), before: time(4) })).toMatchObject({ lines: [calls[2], calls[1]], missing: 0 });
+  expect(await search({ since: 'yesterday' })).toEqual({ problem: 'invalid-time' });
+});

@@ -1,3 +1,4 @@
+import { expiryOf } from './expiry.js';
 import { positionOf } from './hash-chain.js';
 import type { KeyPolicy } from './keys.js';
 import { type AuditLine, authorFilter, type LineFilter, textFilter } from './line-filters.js';
@@ -11,8 +12,10 @@ export interface AuditPage {
   next?: string;
   /** The time of the oldest line that was searched. */
   since?: string;
-  /** Lines that were written, but whose file is deleted, moved, compressed or damaged. */
+  /** Lines that were written, but whose file is deleted, moved or damaged. */
   missing: number;
+  /** Lines that the member has deleted to keep the log within its total size. */
+  expired: number;
   /** Lines that the member could not write. */
   lost: number;
   /** Calls that may have written more keys than they list. */
@@ -24,10 +27,10 @@ export interface AuditPage {
 
 /** Why a member was not searched. */
 export interface AuditProblem {
-  readonly problem: 'off' | 'busy' | 'unreadable' | 'unreachable' | 'unsupported';
+  readonly problem: 'off' | 'busy' | 'invalid-time' | 'unreadable' | 'unreachable' | 'unsupported';
 }
 
-/** Takes `text` or `revisions`, and optionally a `cursor`. Never rejects. */
+/** Takes `text` or `revisions`, and optionally a `cursor` and the ISO times `since` and `before`. Never rejects. */
 export type AuditSearch = (query: URLSearchParams) => Promise<AuditPage | AuditProblem>;
 
 interface SearchedLog {
@@ -35,6 +38,15 @@ interface SearchedLog {
   readonly keys: KeyPolicy;
   /** Must be true only if the member's present data continues what that run had at that revision. */
   readonly isInHistory: (run: string, revision: number) => boolean;
+  /** A file may expire during a search, which has then passed the place of the record. */
+  readonly lastExpiredLine?: () => number;
+}
+
+interface PageQuery {
+  readonly filter: LineFilter;
+  readonly cursor: string;
+  readonly sinceMs: number;
+  readonly beforeMs: number;
 }
 
 /** A page ends with the chunk that reaches one of these limits. */
@@ -50,11 +62,14 @@ export function createAuditSearch(log: SearchedLog | undefined): AuditSearch {
   return async (query) => {
     if (log === undefined) return { problem: 'off' };
     if (running === MAX_SEARCHES) return { problem: 'busy' };
+    const sinceMs = query.get('since') ? Date.parse(query.get('since')!) : Number.NEGATIVE_INFINITY;
+    const beforeMs = query.get('before') ? Date.parse(query.get('before')!) : Number.POSITIVE_INFINITY;
+    if (Number.isNaN(sinceMs) || Number.isNaN(beforeMs)) return { problem: 'invalid-time' };
     running++;
     try {
       const revisions = query.get('revisions')?.split(',').map(Number);
       const filter = revisions ? authorFilter(revisions, log.isInHistory) : textFilter(query.get('text') ?? '');
-      return await searchPage(log, filter, query.get('cursor') ?? '');
+      return await searchPage(log, { filter, cursor: query.get('cursor') ?? '', sinceMs, beforeMs });
     } catch {
       return { problem: 'unreadable' };
     } finally {
@@ -63,19 +78,23 @@ export function createAuditSearch(log: SearchedLog | undefined): AuditSearch {
   };
 }
 
-async function searchPage({ path, keys }: SearchedLog, filter: LineFilter, cursor: string): Promise<AuditPage> {
-  const [, inode, offset, cursorNumber = 0] = /^(\d+)-(\d+)-(\d+)$/.exec(cursor) ?? [];
-  const page: AuditPage = { lines: [], missing: 0, lost: 0, truncated: 0, restarts: 0, keys };
-  let [lastNumber, searchedBytes, matchedLength] = [Number(cursorNumber), 0, 0];
-  const from = inode === undefined ? undefined : { inode, offset: Number(offset) };
-  for await (const { lines, place, bytes } of readBackwards(path, from)) {
+async function searchPage(log: SearchedLog, { filter, cursor, sinceMs, beforeMs }: PageQuery): Promise<AuditPage> {
+  const [, file, offset, cursorNumber = 0, cursorExpired = 0] = /^([\w-]+)\.(\d+)\.(\d+)\.(\d+)$/.exec(cursor) ?? [];
+  const page: AuditPage = { lines: [], missing: 0, expired: 0, lost: 0, truncated: 0, restarts: 0, keys: log.keys };
+  let [lastNumber, lastExpired, searchedBytes, matchedLength] = [Number(cursorNumber), Number(cursorExpired), 0, 0];
+  const from = file === undefined ? undefined : { file, offset: Number(offset) };
+  const hasRange = Number.isFinite(sinceMs) || Number.isFinite(beforeMs);
+  for await (const { lines, bytes, ...place } of readBackwards(log.path, from)) {
     for (const text of lines) {
       const number = positionOf(text.slice(-SUFFIX_LENGTH))?.number;
       if (number === undefined) continue;
       page.missing += Math.max(0, lastNumber - number - 1);
       lastNumber = number;
+      lastExpired ||= expiryOf(text)?.number ?? 0;
       try {
         noteCoverage(page, text, number);
+        const atMs = hasRange ? Date.parse(page.since ?? '') : 0;
+        if (atMs < sinceMs || atMs >= beforeMs) continue;
         const line = filter.select(text);
         if (line === undefined) continue;
         page.lines.push(line);
@@ -85,12 +104,14 @@ async function searchPage({ path, keys }: SearchedLog, filter: LineFilter, curso
         page.missing++;
       }
     }
-    if (filter.isDone?.()) return page;
+    if (filter.isDone?.() || Date.parse(page.since ?? '') < sinceMs) return page;
     searchedBytes += bytes;
     if (searchedBytes >= MAX_SEARCHED_BYTES || matchedLength >= MAX_MATCHED_LENGTH)
-      return { ...page, next: `${place.inode}-${place.offset}-${lastNumber}` };
+      return { ...page, next: `${place.file}.${place.offset}.${lastNumber}.${lastExpired}` };
   }
-  return { ...page, missing: page.missing + Math.max(0, lastNumber - 1) };
+  const absent = Math.max(0, lastNumber - 1);
+  const expired = Math.min(absent, log.lastExpiredLine?.() || lastExpired);
+  return { ...page, expired, missing: page.missing + absent - expired };
 }
 
 /** Quotes within names and keys are escaped, so no client can imitate these patterns. */

@@ -1,6 +1,7 @@
 import { createReadStream } from 'node:fs';
 import { pipeline } from 'node:stream';
 import { createGunzip } from 'node:zlib';
+import { expiryOf } from './expiry.js';
 import { CHAIN_START, type ChainPosition, isValidSuccessor, positionOf } from './hash-chain.js';
 
 export interface Verified {
@@ -10,6 +11,8 @@ export interface Verified {
   readonly first: number;
   /** The number of the first line of the first file, if that could not be checked: its hash depends on the line before it. */
   readonly unchecked: number | undefined;
+  /** The last line before the first file whose expiry is recorded. */
+  readonly expired: number | undefined;
   readonly last: ChainPosition;
   /** The first line that does not match the hash chain: a line was changed, added or removed there. */
   readonly broken: { readonly path: string; readonly line: number } | undefined;
@@ -22,16 +25,18 @@ const MAX_LINE_LENGTH = 8 * 1024 * 1024;
  * Checks the hash chain of the files of one log, given in order. Lines removed at the end can only be detected by comparing the
  * last hash with a recorded one.
  *
- * @param afterHash  of the line before the first file. Without it, lines removed before that file cannot be detected
+ * @param afterHash  of the line before the first file. Without it or a recorded expiry, lines removed before that file cannot be detected
  */
 export async function verify(paths: readonly string[], afterHash?: string): Promise<Verified> {
   let lines = 0;
-  let unchecked: number | undefined;
+  let unchecked: { readonly number: number; readonly text: string; readonly path: string } | undefined;
+  let expired: ChainPosition | undefined;
   let last: ChainPosition = CHAIN_START;
   const result = (broken?: Verified['broken']): Verified => ({
     lines,
     first: last.number - lines + 1,
-    unchecked,
+    unchecked: unchecked?.number,
+    expired: expired?.number,
     last,
     broken,
   });
@@ -42,11 +47,19 @@ export async function verify(paths: readonly string[], afterHash?: string): Prom
       const position = positionOf(line);
       if (position === undefined) return result({ path, line: lineNumber });
       if (last === CHAIN_START && afterHash !== undefined) last = { number: position.number - 1, hash: afterHash };
-      if (last === CHAIN_START && position.number > 1) unchecked = position.number;
+      if (last === CHAIN_START && position.number > 1) unchecked = { number: position.number, text: line, path };
       else if (isValidSuccessor(line, last)) lines++;
       else return result({ path, line: lineNumber });
       last = position;
+      const expiry = expiryOf(line);
+      if (expiry !== undefined && expiry.number < (unchecked?.number ?? 0)) expired = expiry;
     }
+  }
+  if (expired !== undefined && unchecked?.number === expired.number + 1) {
+    if (!isValidSuccessor(unchecked.text, expired))
+      return { ...result({ path: unchecked.path, line: 1 }), last: expired };
+    unchecked = undefined;
+    lines++;
   }
   return result();
 }

@@ -82,6 +82,7 @@ export function buildOptions(flags: FlagValues, given: ReadonlySet<FlagName>): S
             keys: flags['audit-log-keys'],
             reads: flags['audit-log-reads'],
             maxMegabytes: flags['audit-log-max-size'],
+            ...(flags['audit-log-max-bytes'] > 0 && { maxBytes: flags['audit-log-max-bytes'] }),
           },
     advertise: { peerUrls, clientUrls: flags['advertise-client-urls'].map((url) => url.text) },
     clustering: {

@@ -106,6 +106,8 @@ export interface AuditOptions {
   readonly keys: 'plain' | 'hashed' | 'off';
   readonly reads: boolean;
   readonly maxMegabytes: number;
+  /** Total size of the files. Without it, all are kept. */
+  readonly maxBytes?: number;
 }
 
 export interface AdvertiseOptions {

@@ -131,6 +131,7 @@ const valid: Record<Exclude<FlagName, 'config-file' | 'version' | 'help'>, fc.Ar
     'initial-root-password-file': word,
     'audit-log': word,
     'audit-log-keys': fc.constantFrom('plain', 'hashed', 'off'),
+    'audit-log-max-bytes': fc.constantFrom('0', '4MiB', '2GB'),
     'audit-log-reads': bool,
     'audit-log-max-size': int(1, 1_000_000),
     'client-cert-allowed-cn': fc.constantFrom('a', 'a, b'),

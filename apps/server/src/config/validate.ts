@@ -30,6 +30,7 @@ export function validate({ values, given }: Merged): string | undefined {
     floodPauseProblem(values) ??
     engineProblem(values, given) ??
     memoryProblem(values) ??
+    auditProblem(values) ??
     problemOf(tlsVersions(values)) ??
     problemOf(tlsSides(values)) ??
     problemOf(authToken(values['auth-token'])) ??
@@ -75,6 +76,12 @@ function engineProblem(values: FlagValues, given: Merged['given']): string | und
     return needsBuiltinEngine('--grpc-keepalive-min-time', 'does not limit the pings of clients');
   }
   return undefined;
+}
+
+function auditProblem({ 'audit-log-max-bytes': bytes }: FlagValues): string | undefined {
+  return bytes === 0 || bytes >= 1_000_000
+    ? undefined
+    : `--audit-log-max-bytes must be at least 1MB; it is ${bytes} bytes. Give a size with a unit, such as 1GiB`;
 }
 
 function memoryProblem({ 'memory-budget': bytes }: FlagValues): string | undefined {

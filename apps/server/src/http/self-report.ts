@@ -2,6 +2,7 @@ import { hexId } from '@kontiki/cluster';
 import { type HttpHandler, type HttpRequest, onlyGet } from '@kontiki/daemon/http';
 import type { Clock } from '@kontiki/std';
 import type { Authorizer } from '../admission/authorization.js';
+import type { AuditLog } from '../audit/audit-log.js';
 import type { ReportedSettings } from '../config/reported-settings.js';
 import type { Parts } from '../member-parts.js';
 import type { ClientGate } from '../membership/client-gate.js';
@@ -20,6 +21,7 @@ export interface SelfReportPorts {
   readonly gate: Pick<ClientGate, 'isOpen'>;
   readonly authorizer: Authorizer;
   readonly scheduler: Pick<RangeScheduler, 'run'>;
+  readonly auditLog?: Pick<AuditLog, 'diskUsage'> | undefined;
   readonly clock: Pick<Clock, 'after'>;
 }
 
@@ -47,6 +49,7 @@ export function selfReportHandler(ports: SelfReportPorts): HttpHandler {
       ...((await maySeeAll(ports, request)) && {
         settings: { ...settings, authentication: !authorizer.isOpen },
         troubleReasons: Object.fromEntries(trouble.kinds.map((kind) => [kind, trouble.reasonOf(kind)])),
+        auditLog: await ports.auditLog?.diskUsage(),
         // Damaged data cannot be measured, and the rest of the report is still needed.
         sizes: request.query.get('sizes') === 'true' ? await measure(ports, request).catch(() => undefined) : undefined,
       }),

@@ -37,7 +37,7 @@ export interface Rpc {
   readonly scheduler: RangeScheduler;
   readonly logs: Omit<CallLogs, 'search'>;
   /** `undefined` if auditing is disabled. */
-  readonly auditRun: string | undefined;
+  readonly auditLog: Pick<AuditLog, 'run' | 'lastExpiredLine' | 'diskUsage'> | undefined;
 }
 
 /** Creates the gRPC services. */
@@ -135,7 +135,7 @@ export function openRpc(
   return {
     server,
     scheduler,
-    auditRun: audit?.run,
+    auditLog: audit,
     logs: { authorizer, recent: audit && (() => audit.recent), slowest: () => slowest.recent },
   };
 }

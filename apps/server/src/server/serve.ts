@@ -53,7 +53,7 @@ export function serveClients(
   { options, logger }: StartContext,
   { tls, listeners, frontends }: Network,
   { peerNetwork: { refusedPeers } }: PeerSide,
-  { member, rpc: { server: rpc, scheduler, logs }, gate, endpoints }: ServingMember,
+  { member, rpc: { server: rpc, scheduler, logs, auditLog }, gate, endpoints }: ServingMember,
   optional: Routes,
 ): void {
   const { corsOrigins, hostWhitelist, pageGuard, jsonGateway, clientHttpUrls } = options.listening;
@@ -78,6 +78,7 @@ export function serveClients(
     gate,
     authorizer: logs.authorizer,
     scheduler,
+    auditLog,
     clock: systemClock,
   });
   const http = frontends.openHttp({
@@ -145,7 +146,13 @@ export async function openConsole(
   const audit = new AuditRequests({
     memberId: member.consensus.memberId,
     remote: peerNetwork.remote,
-    searchOwn: createAuditSearch(options.audit && { ...options.audit, isInHistory: revisions!.isInHistory }),
+    searchOwn: createAuditSearch(
+      options.audit && {
+        ...options.audit,
+        isInHistory: revisions!.isInHistory,
+        lastExpiredLine: () => serving.rpc.auditLog!.lastExpiredLine,
+      },
+    ),
     members: () => member.membership.list(),
     createTicket: () => randomUUID(),
   });

@@ -32,7 +32,7 @@ export async function trackRevisions(
   const saved = await file?.read().catch(warn);
   // After a crash, a forced new cluster may discard entries that were applied.
   const mayBeDiscarded = options.clustering.forceNewCluster && saved?.isFinal !== true;
-  const record = new RevisionRecord(mayBeDiscarded ? undefined : saved, { owner, ...opened }, rpc.auditRun);
+  const record = new RevisionRecord(mayBeDiscarded ? undefined : saved, { owner, ...opened }, rpc.auditLog?.run);
 
   let isReady = false;
   let savedPosition = '';

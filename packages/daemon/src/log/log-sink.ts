@@ -54,6 +54,11 @@ export class LogSink {
 
   /** Writes the queue synchronously, for a process that is about to exit. */
   flushSync(): void {
+    try {
+      this.#target.flushSync?.();
+    } catch {
+      this.#torn = true;
+    }
     while (this.#queue.length > 0) {
       const batch = this.#takeBatch();
       try {

@@ -6,6 +6,8 @@ export interface LogTarget {
   append(chunk: Uint8Array): Promise<void>;
   /** Appends synchronously, for a process that is about to exit. */
   appendSync(chunk: Uint8Array): void;
+  /** Writes a chunk that `append` has accepted but not begun to write, for a process that is about to exit. */
+  flushSync?(): void;
   close(): Promise<void>;
 }
 

@@ -1,4 +1,5 @@
 import type { LogFields, Logger } from '@kontiki/std';
+import { LogFile } from './log-file.js';
 import { LogSink } from './log-sink.js';
 import { FdTarget, type LogTarget } from './log-target.js';
 import { printableFields } from './log-value.js';
@@ -51,7 +52,7 @@ function openTarget(output: LogOutput, options: LoggingOptions, onRotationError:
   if (output.kind !== 'file') return FdTarget.standard(output.kind);
   try {
     return options.rotation === undefined
-      ? FdTarget.file(output.path, 0o644)
+      ? new LogFile(output.path, 0o644, onRotationError)
       : new RotatingFile(output.path, options.rotation, onRotationError);
   } catch (error) {
     throw new Error(`cannot open log output "${output.path}": ${(error as Error).message}`, { cause: error });

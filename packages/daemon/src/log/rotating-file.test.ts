@@ -103,7 +103,8 @@ describe('a rotating log file', () => {
     expect(names()).toEqual(expect.arrayContaining(otherFiles));
   });
 
-  it('compresses its backups', async () => {
+  it('compresses its backups, and removes an unfinished archive', async () => {
+    writeFileSync(join(directory, 'kontiki-2020-01-01T00-00-00.000.log.gz.tmp'), '');
     const file = open({ compress: true });
     for (let i = 0; i < 7; i++) await file.append(CHUNK);
     await file.close();

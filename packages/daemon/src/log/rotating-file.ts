@@ -5,17 +5,20 @@ import {
   fchmodSync,
   fchownSync,
   fstatSync,
+  fsync,
   ftruncateSync,
   openSync,
   renameSync,
   type Stats,
   statSync,
 } from 'node:fs';
-import { readdir, rename, rm, stat } from 'node:fs/promises';
+import { open, readdir, rename, rm, stat } from 'node:fs/promises';
 import { basename, dirname, extname, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
+import { promisify } from 'node:util';
 import { createGzip } from 'node:zlib';
-import { FdTarget, type LogTarget } from './log-target.js';
+import { LogFile } from './log-file.js';
+import type { LogTarget } from './log-target.js';
 import type { LogRotationOptions } from './options.js';
 
 const BYTES_PER_MEGABYTE = 1024 * 1024;
@@ -39,8 +42,7 @@ export class RotatingFile implements LogTarget {
   readonly #options: LogRotationOptions;
   readonly #now: () => number;
   readonly #onError: (error: unknown) => void;
-  #file: FdTarget;
-  #bytes: number;
+  readonly #file: LogFile;
   #lastBackupMs = Number.NEGATIVE_INFINITY;
   /** Time of the next attempt after a failed rotation. */
   #retryAtMs = Number.NEGATIVE_INFINITY;
@@ -61,25 +63,21 @@ export class RotatingFile implements LogTarget {
     this.#options = options;
     this.#onError = onError;
     this.#now = now;
-    this.#file = FdTarget.file(path, FILE_MODE);
-    this.#bytes = fstatSync(this.#file.fd).size;
+    this.#file = new LogFile(path, FILE_MODE, onError);
+  }
+
+  /** Increases with each rotation, also one by another program. */
+  get generation(): number {
+    return this.#file.generation;
   }
 
   async append(chunk: Uint8Array): Promise<void> {
-    if (this.#isFull(chunk) && this.#now() >= this.#retryAtMs) {
-      await this.#rotate().catch((error: unknown) => {
-        // Continues in the same file: a log that is too long is better than none.
-        this.#retryAtMs = this.#now() + RETRY_MS;
-        this.#onError(error);
-      });
-    }
     try {
-      await this.#file.append(chunk);
+      await this.#file.append(chunk, () => this.#rotateIfFull(chunk));
     } catch (error) {
       this.#removePartialChunk();
       throw error;
     }
-    this.#bytes += chunk.length;
   }
 
   appendSync(chunk: Uint8Array): void {
@@ -89,9 +87,25 @@ export class RotatingFile implements LogTarget {
     } catch (error) {
       this.#removePartialChunk();
       throw error;
+    }
+  }
+
+  flushSync(): void {
+    this.#file.flushSync();
+  }
+
+  /** Makes the current file and its name durable. No `append` may be in progress. */
+  async sync(): Promise<void> {
+    await promisify(fsync)(this.#file.fd);
+    // Windows and some file systems cannot sync a directory.
+    if (process.platform === 'win32') return;
+    const directory = await open(dirname(this.#path), 'r');
+    try {
+      await directory.sync();
+    } catch (error) {
+      if (!['EINVAL', 'ENOTSUP'].includes((error as NodeJS.ErrnoException).code ?? '')) throw error;
     } finally {
-      // A part of a chunk that `append` is still writing counts, too.
-      this.#bytes = fstatSync(this.#file.fd).size;
+      await directory.close();
     }
   }
 
@@ -103,11 +117,19 @@ export class RotatingFile implements LogTarget {
   /** A full disk may have taken the beginning of a chunk. */
   #removePartialChunk(): void {
     // Another program may have shortened the file.
-    if (fstatSync(this.#file.fd).size > this.#bytes) ftruncateSync(this.#file.fd, this.#bytes);
+    const { fd, bytes } = this.#file;
+    if (fstatSync(fd).size > bytes) ftruncateSync(fd, bytes);
   }
 
-  #isFull(chunk: Uint8Array): boolean {
-    return this.#bytes > 0 && this.#bytes + chunk.length > this.#options.maxMegabytes * BYTES_PER_MEGABYTE;
+  async #rotateIfFull(chunk: Uint8Array): Promise<void> {
+    const { bytes } = this.#file;
+    const isFull = bytes > 0 && bytes + chunk.length > this.#options.maxMegabytes * BYTES_PER_MEGABYTE;
+    if (!isFull || this.#now() < this.#retryAtMs) return;
+    await this.#rotate().catch((error: unknown) => {
+      // Continues in the same file: a log that is too long is better than none.
+      this.#retryAtMs = this.#now() + RETRY_MS;
+      this.#onError(error);
+    });
   }
 
   async #rotate(): Promise<void> {
@@ -116,27 +138,30 @@ export class RotatingFile implements LogTarget {
     const names = new Set(await readdir(dirname(this.#path)));
     while (names.has(basename(this.#backupPath(atMs))) || names.has(`${basename(this.#backupPath(atMs))}.gz`)) atMs++;
     const backup = this.#backupPath(atMs);
-    const full = this.#file;
+    const full = fstatSync(this.#file.fd);
     // Somebody may have removed or renamed the file. Then there is nothing to rename, but still a file to leave.
     const isThere = statSync(this.#path, { throwIfNoEntry: false }) !== undefined;
     // Synchronous, so that the file exists whenever other code of this process runs.
     if (isThere) renameSync(this.#path, backup);
     try {
-      this.#file = FdTarget.file(this.#path, FILE_MODE);
+      this.#file.reopen();
     } catch (error) {
       if (isThere) renameSync(backup, this.#path);
       throw error;
     }
-    takePermissions(this.#file.fd, fstatSync(full.fd));
+    takePermissions(this.#file.fd, full);
     this.#lastBackupMs = atMs;
-    this.#bytes = 0;
-    await full.close();
     const nowMs = this.#now();
     this.#cleaningUp = this.#cleaningUp.then(() => this.#cleanUp(nowMs).catch(this.#onError));
   }
 
   async #cleanUp(nowMs: number): Promise<void> {
     const { maxBackups, maxAgeDays, compress } = this.#options;
+    // A killed process may have left an unfinished archive.
+    for (const name of compress ? await readdir(dirname(this.#path)) : []) {
+      if (name.endsWith('.gz.tmp') && this.#timeOf(basename(name, '.gz.tmp')) !== undefined)
+        await rm(join(dirname(this.#path), name), { force: true });
+    }
     const oldestMs = maxAgeDays === 0 ? Number.NEGATIVE_INFINITY : nowMs - maxAgeDays * DAY_MS;
     for (const [index, backup] of (await this.#backups()).entries()) {
       if ((maxBackups > 0 && index >= maxBackups) || backup.atMs < oldestMs) await rm(backup.path, { force: true });

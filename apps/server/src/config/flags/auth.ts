@@ -10,6 +10,7 @@ export interface AuthFlags {
   readonly 'audit-log-keys': 'plain' | 'hashed' | 'off';
   readonly 'audit-log-reads': boolean;
   readonly 'audit-log-max-size': number;
+  readonly 'audit-log-max-bytes': number;
 }
 
 export const authFlags: FlagTable<AuthFlags> = {
@@ -56,5 +57,12 @@ export const authFlags: FlagTable<AuthFlags> = {
     '100',
     'Kontiki',
     'Size in MiB at which the audit log is rotated',
+  ),
+  'audit-log-max-bytes': flag(
+    'Auth',
+    type.size,
+    '0',
+    'Kontiki',
+    'Total size of the audit log, such as 1GiB, at which its oldest files are deleted; 0 keeps all',
   ),
 };
