@@ -169,3 +169,13 @@ describe('a variable or an argument', () => {
     }
   });
 });
+
+it('the last value of a repeated key counts, with a warning', () => {
+  const text = 'emergency-compaction-retention: "10000"\nname: m1\nemergency-compaction-retention: "500"';
+  expect(options(text).compaction.emergencyRetention).toBe(500);
+  expect(read(text)).toMatchObject({
+    warnings: expect.arrayContaining([
+      expect.objectContaining({ fields: expect.objectContaining({ used: 'c.yml:3', ignored: 'c.yml:1' }) }),
+    ]),
+  });
+});

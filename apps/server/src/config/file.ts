@@ -95,11 +95,29 @@ class Reader {
   }
 
   read(top: YAMLMap): FromFile {
-    for (const pair of this.#entries(top)) {
+    for (const pair of this.#withoutOverridden(this.#entries(top))) {
       const problem = this.#topLevel(pair);
       if (problem !== undefined) return { problem };
     }
     return { settings: this.#settings, warnings: this.#warnings };
+  }
+
+  /** As in etcd, the last value of a repeated key counts, so that a script can change a setting by appending it. */
+  #withoutOverridden(pairs: readonly Pair[]): readonly Pair[] {
+    const hasValue = ({ value }: Pair): boolean => !isEmpty(this.#resolve(value)) && !yaml.isMap(this.#resolve(value));
+    const last = new Map(pairs.filter(hasValue).map((pair) => [keyOf(pair), pair]));
+    return pairs.filter((pair) => {
+      const key = keyOf(pair);
+      const used = last.get(key) ?? pair;
+      if (used === pair || !hasValue(pair)) return true;
+      if (this.#textOf(key, this.#resolve(pair.value)) !== this.#textOf(key, this.#resolve(used.value))) {
+        this.#warnings.push({
+          message: 'a key is repeated in the configuration file, using its last value',
+          fields: { key: printable(key), used: this.#at(used), ignored: this.#at(pair) },
+        });
+      }
+      return false;
+    });
   }
 
   #topLevel(pair: Pair): string | undefined {

@@ -347,7 +347,7 @@ describe('a configuration file', () => {
 
   it.each([
     ['nmae: x', 'c.yml:1: unknown key "nmae" (did you mean name?)'],
-    ['name: a\nname: b', 'c.yml:2: name is "b" here and "a" in c.yml:1'],
+    ['name: a\nNAME: b', 'c.yml:2: name is "b" here and "a" in c.yml:1'],
     ['name: [a', 'c.yml:1: '],
     ['- a', 'c.yml: expected keys and values'],
     [
