@@ -42,11 +42,15 @@ async function dispatch(root: Command, host: Host, onStart?: (command: Command) 
   const asksVersion = host.words.length === 1 && host.words[0] === '--version';
   const { resolved, words } = findCommand(root, asksVersion ? ['version'] : host.words);
   const { command } = resolved;
-  const unknown = command === root ? firstArgument(words, resolved) : undefined;
-  if (unknown !== undefined) return failUnknown(root, words[unknown]!, host);
+  // etcdctl's own groups print their help for an unknown subcommand, and succeed.
+  const needsSubcommand = command === root || (command.load === undefined && isAddition(resolved));
+  const unknown = needsSubcommand ? firstArgument(words, resolved) : undefined;
+  if (unknown !== undefined) return failUnknown(resolved, words[unknown]!, host);
   const flags = new Flags([...inheritedFlags(resolved), ...localFlags(resolved)]);
   const parsed = parseArguments(words, flags);
   if ('problem' in parsed) return failUsage(resolved, parsed.problem, host);
+  if (needsSubcommand && command !== root && parsed.args.length > 0)
+    return failUnknown(resolved, parsed.args[0]!, host);
   if (flags.isOn('help') || command.load === undefined) {
     host.stdout.write(helpText(resolved));
     return ExitCode.Success;
@@ -70,14 +74,18 @@ function failUsage(resolved: ResolvedCommand, problem: string, host: Host): numb
   // On a terminal the list of flags would push the error out of sight.
   const usage = host.stderr.isTerminal ? `Run '${path} --help' for usage.` : usageText(resolved);
   // No script expects etcdctl's wording from a command that etcdctl does not have.
-  const isAddition = [...resolved.parents, resolved.command].some((each) => each.isAddition);
-  const message = isAddition ? inPlainWords(problem) : problem;
+  const message = isAddition(resolved) ? inPlainWords(problem) : problem;
   host.stderr.write(`${errorText({ message }, host, path)}${usage}\n`);
   return ExitCode.Error;
 }
 
-function failUnknown(root: Command, word: string, { name, stderr }: Host): number {
-  const similar = suggestions(root.commands ?? [], word);
+function isAddition({ parents, command }: ResolvedCommand): boolean {
+  return [...parents, command].some((each) => each.isAddition);
+}
+
+function failUnknown(group: ResolvedCommand, word: string, { stderr }: Host): number {
+  const name = pathOf(group);
+  const similar = suggestions(group.command.commands ?? [], word);
   const hint = similar.length === 0 ? '' : `\n\nDid you mean this?\n${similar.map((each) => `\t${each}\n`).join('')}`;
   stderr.write(`Error: unknown command ${quote(word)} for ${quote(name)}${hint}\nRun '${name} --help' for usage.\n`);
   return ExitCode.Error;
