@@ -1,6 +1,7 @@
 /*
  * What was observed, without any judgement. Ids are hexadecimal. An absent field is unknown.
  */
+import type { CertificateState } from './certificate-state.js';
 import type { Alarm, Expiry } from './health.js';
 
 type Optional<T> = { readonly [Name in keyof T]?: T[Name] | undefined };
@@ -169,6 +170,7 @@ interface ProcessFacts {
   maxOpenFiles: number;
   expiries: readonly Expiry[];
   hasInvalidCertificateFiles: boolean;
+  certificateState: CertificateState;
   /** From its report, or else from its command line. */
   configuredPeerUrls: string;
   forcesNewCluster: boolean;

@@ -1,4 +1,5 @@
 /** The rules that find what is wrong with a cluster. No I/O. */
+export { findReplacement, UNFINISHED_REPLACEMENT } from './certificate-state.js';
 export { diagnose, needsAction } from './diagnose.js';
 export type {
   CertificateFacts,

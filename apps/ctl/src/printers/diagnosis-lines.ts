@@ -1,4 +1,4 @@
-import type { Diagnosis, Finding } from '@kontiki/diagnosis';
+import { type Diagnosis, type Finding, UNFINISHED_REPLACEMENT } from '@kontiki/diagnosis';
 import { forCell } from '../text.js';
 
 /** The report of `doctor` for people. */
@@ -18,11 +18,12 @@ export function diagnosisLines({ members, findings, unchecked }: Diagnosis): rea
   );
   const count = findings.filter(({ severity }) => severity !== 'advice').length;
   const good = unchecked.length === 0 ? 'No problems found.' : 'No problems found in what could be checked.';
+  const closing = findings.some(({ rule }) => rule === 'ca-replacement') ? UNFINISHED_REPLACEMENT : good;
   return [
     ...(members.length === 0 ? [] : [...table, '']),
     ...findings.flatMap(findingLines),
     ...(unchecked.length === 0 ? [] : ['Not checked:', ...unchecked.map((text) => `  - ${text}`), '']),
-    count === 0 ? good : `${count} ${count === 1 ? 'problem needs' : 'problems need'} action.`,
+    count === 0 ? closing : `${count} ${count === 1 ? 'problem needs' : 'problems need'} action.`,
   ].map(forCell);
 }
 

@@ -123,3 +123,24 @@ it("doctor's remedy renews an expired certificate, and the member serves its dat
   await expect.poll(() => asAdmin(`get config ${PATIENCE}`)).toMatchObject({ stdout: 'config\nkept\n' });
   expect((await asAdmin(`doctor -w json ${PATIENCE}`)).stdout).not.toContain('certificate-expired');
 });
+
+it('neither doctor nor cert check gives the all-clear while a key of the old CA works', async () => {
+  const lastLine = expect.stringMatching(/is not finished: .*\n$/);
+  const leaked = new Client(`127.0.0.1:${ports[0]}`, tlsOf('admin'));
+  onTestFinished(() => leaked.close());
+  await ok(leaked.kv.put({ key: Uint8Array.of(97) }));
+  for (const step of ['start', 'switch']) await withFolder(`cert replace-ca ${step}`);
+  for (const line of ['doctor', 'cert check'])
+    expect(await asAdmin(`${line} ${PATIENCE}`)).toMatchObject({ code: 0, stdout: lastLine });
+  expect(await bench.ctl('cert check @/c')).toMatchObject({ code: 0, stdout: lastLine });
+  const checked = await withFolder('cert check');
+  expect(checked).toMatchObject({ code: 0, stdout: lastLine });
+
+  const [, finish] = /Remedy: kontikictl (.*)/.exec(checked.stdout)!;
+  expect(await bench.ctl(`${finish} --clients-updated --lock-out root ${PATIENCE}`)).toMatchObject({ code: 0 });
+  await ok(leaked.kv.put({ key: Uint8Array.of(97) }));
+  expect((await withFolder('cert check')).stdout).toMatch(/"root"\n +Remedy: restart .*\n.* is not finished: .*\n$/);
+  if (member.kill('SIGKILL')) await once(member, 'exit');
+  startMember();
+  await expect.poll(async () => (await withFolder('cert check')).stdout).toMatch(/No problems found.\n$/);
+});

@@ -28,9 +28,11 @@ export function collectCertificates(
   }
   collectClientExpiries(family, sides.client, nowMs);
   // The names of users are shown only while they are needed: to see who has not changed to a new CA.
-  if ((sides.client?.lifetimes() ?? []).filter(({ kind }) => kind === 'ca').length < 2) return;
+  const authorities = (sides.client?.lifetimes() ?? []).filter(({ kind }) => kind === 'ca');
+  if (authorities.length === 0) return;
   const names = new Set<string>();
   for (const { ca, name } of sides.client!.clients()) {
+    if (authorities.length === 1 && ca === authorities[0]!.key) continue;
     if (names.size < MAX_CLIENT_NAMES) names.add(name);
     connections.value(ca, names.has(name) ? name : 'other').add();
   }

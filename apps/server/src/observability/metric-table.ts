@@ -123,7 +123,7 @@ export const METRICS: readonly MetricSpec[] = [
     ],
     [
       'kontiki_server_client_connections_by_ca',
-      'Open connections by CA key and common name, while several CAs are trusted',
+      'Open connections by CA key and common name, while several CAs are trusted or theirs no longer is',
       ['ca', 'name'],
     ],
     ['kontiki_server_client_gate', '1 for the current state of this member; only `serving` admits clients', ['state']],

@@ -1,3 +1,4 @@
+import { findReplacement } from '../certificate-state.js';
 import { ctlStep } from '../command.js';
 import type { Facts } from '../facts.js';
 import type { Finding } from '../finding.js';
@@ -9,7 +10,7 @@ const STATES = [
   ['short-lived', 'advice', 'Short-lived certificates expire soon, unless they are renewed automatically'],
 ] as const;
 
-/** Finds certificates that expire, and certificate files with which a member could not start. */
+/** Finds certificates that expire, an unfinished replacement of the CA, and files with which a member could not start. */
 export function* checkCertificates({ latest, ownCertificate }: Facts): Iterable<Finding> {
   const places = [
     ...[...latest.endpoints, ...latest.peers].map(({ url, certificate }) => ({ url, expiries: certificate?.expiries })),
@@ -35,6 +36,7 @@ export function* checkCertificates({ latest, ownCertificate }: Facts): Iterable<
       guide: 'docs/guides/expired-certificates.md',
     };
   }
+  yield* checkReplacement(latest);
   const invalid = latest.endpoints.filter(({ server }) => server?.hasInvalidCertificateFiles);
   if (invalid.length === 0) return;
   yield {
@@ -43,6 +45,23 @@ export function* checkCertificates({ latest, ownCertificate }: Facts): Iterable<
     summary: 'Certificate files on disk are invalid, so a restart would fail',
     evidence: invalid.map(({ url }) => `${url} runs with its previous files.`),
     remedy: [{ text: 'Give the member valid files before you restart it. Its log names the invalid one' }],
+  };
+}
+
+/** It is only advice, because a replacement may take days, and scripts check the cluster between its steps. */
+function* checkReplacement({ endpoints }: Facts['latest']): Iterable<Finding> {
+  const signs = endpoints.flatMap(({ url, server }) => {
+    const sign = server?.certificateState && findReplacement(server.certificateState);
+    return sign === undefined ? [] : [{ url, ...sign }];
+  });
+  if (signs.length === 0) return;
+  yield {
+    rule: 'ca-replacement',
+    severity: 'advice',
+    summary: 'The replacement of the CA is not finished',
+    evidence: signs.map(({ url, cause }) => `${url} ${cause}.`),
+    remedy: [...new Set(signs.map(({ remedy }) => remedy))].map((remedy) => ({ text: `To finish it, ${remedy}` })),
+    guide: 'docs/guides/tls.md#replace-the-ca',
   };
 }
 

@@ -17,6 +17,7 @@ import { ADMIN, ClusterFolder, shellWord } from '../../certificates/cluster-fold
 import { checkValidity, error, type Finding, type Remedies } from '../../certificates/diagnose.js';
 import { isExposed } from '../../certificates/file-access.js';
 import { hostOf } from '../../certificates/member-address.js';
+import { checkReplacement } from './check-holders.js';
 import type { Report } from './report.js';
 
 /** As kubeadm, cfssl and `cluster init` name a CA. */
@@ -49,7 +50,9 @@ export async function checkPath(report: Report, path: string, given: Given): Pro
     const names = ClusterFolder.exists(path) ? all.filter((name) => !/^ca[/\\]/.test(name)) : all;
     if (names.length === 0) throw new Error('there is no .crt or .pem file in it');
     for (const name of names) await checkPath(report, join(path, name), given);
-    if (ClusterFolder.exists(path)) await checkSecrets(report, path);
+    if (!ClusterFolder.exists(path)) return;
+    await checkSecrets(report, path);
+    checkReplacement(report, await ClusterFolder.open(path));
   });
 }
 
@@ -155,7 +158,9 @@ async function findCaFile(certFile: string, chain: Chain, fallback: string | und
 /** The file says which names and usages each certificate needs. */
 async function checkConfiguration(report: Report, path: string): Promise<void> {
   const { parse } = await import('yaml');
-  const settings = parse((await readBytes(path)).toString()) as Readonly<Record<string, unknown>> | null;
+  const settings = parse((await readBytes(path)).toString(), { uniqueKeys: false, merge: true }) as Readonly<
+    Record<string, unknown>
+  > | null;
   const listOf = (value: unknown): readonly string[] => [value ?? []].flat().flatMap((each) => String(each).split(','));
   let hasCertificates = false;
   for (const side of ['client', 'peer'] as const) {

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { keyIdOf, readCertificates } from '@kontiki/daemon/tls';
+import { findReplacement } from '@kontiki/diagnosis';
 import { type Chain, endOf } from '../../certificates/chain.js';
 import { ADMIN, type ClusterFolder } from '../../certificates/cluster-folder.js';
 import { error, type Remedies } from '../../certificates/diagnose.js';
@@ -11,7 +12,7 @@ import { failedWith } from '../../session/error-kinds.js';
 import { Administrator, leaderRemedy } from './administrator.js';
 import { checkConnections } from './check-connections.js';
 import { checkFile, checkSecrets } from './check-files.js';
-import { checkHolder } from './check-holders.js';
+import { checkHolder, checkReplacement } from './check-holders.js';
 import { type Caller, checkAnswer, checkPeerUrl, readCaller } from './check-members.js';
 import { intermediateRenewal } from './holder-files.js';
 import { OUTDATED_REMEDY, signOfLaterFiles, signOfOtherAuthority } from './outdated-folder.js';
@@ -58,9 +59,7 @@ export async function checkFolder(invocation: Invocation, folder: ClusterFolder,
     report.add(folder.path, { severity: 'warning', cause, remedy: folder.command('cluster sync') });
   }
   // The next step would refuse.
-  if (state.trusted.length === 1 || stale.size > 0) return;
-  const remedy = folder.command(`cert replace-ca ${state.signer === state.trusted[0] ? 'switch' : 'finish'}`);
-  report.add(folder.path, { severity: 'warning', cause: 'the replacement of the CA is not finished', remedy });
+  if (stale.size === 0) checkReplacement(report, folder);
 }
 
 /** Checks authentication. @returns the present members; `undefined` if none admits the administrator */
@@ -118,6 +117,14 @@ async function checkMember(
   const loaded = (metrics?.expiries ?? []).filter(({ kind }) => kind === 'ca');
   const ofLater = await signOfLaterFiles(folder, name, shown, loaded);
   if (ofLater !== undefined) return report.add(clientUrl, error(ofLater, OUTDATED_REMEDY));
+  const sign = metrics && findReplacement(metrics);
+  if (sign?.kind === 'old-connections') report.addReplacement(clientUrl, { ...sign, cause: `it ${sign.cause}` });
+  const known = [...(await folder.authorities()).values()].flat().map(keyIdOf);
+  // For the folder's own CAs, the other checks name the exact step.
+  if (sign?.kind === 'several-authorities' && loaded.some(({ key }) => !known.includes(key))) {
+    const remedy = 'unless you have added a CA yourself, repeat this check with the latest copy of the folder';
+    report.addReplacement(clientUrl, { cause: `it ${sign.cause}`, remedy });
+  }
   // Copying its files would mend nothing.
   if (isStale) return;
   const presented = [...('chain' in answer ? answer.chain.slice(0, 1) : []), ...ofPeers.slice(0, 1)];

@@ -31,6 +31,14 @@ export async function checkHolder(
   return ofCaFile.length + ofCertificate.length === 0;
 }
 
+/** Reports a replacement of the CA that is under way, with its next step. */
+export function checkReplacement(report: Report, folder: ClusterFolder): void {
+  const { signer, trusted } = folder.state;
+  if (trusted.length === 1) return;
+  const remedy = folder.command(`cert replace-ca ${signer === trusted[0] ? 'switch' : 'finish'}`);
+  report.addReplacement(folder.path, { cause: 'the replacement of the CA is not finished', remedy });
+}
+
 async function checkCaFile(folder: ClusterFolder, { caFile, kind }: Holder): Promise<readonly Finding[]> {
   const { signer, trusted, retired } = folder.state;
   const [present, authorities] = [await readCertificates(caFile), await folder.authorities()];

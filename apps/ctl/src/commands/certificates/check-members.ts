@@ -1,5 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 import { readCertificates, readPair } from '@kontiki/daemon/tls';
+import { findReplacement } from '@kontiki/diagnosis';
 import { type Chain, pathOf, timeText } from '../../certificates/chain.js';
 import { error, type Finding, type Remedies } from '../../certificates/diagnose.js';
 import { hostOf } from '../../certificates/member-address.js';
@@ -36,7 +37,10 @@ export async function readCaller(
 /** Checks what a member presents to clients, whether it admits the caller, and what it tells about its CAs. */
 export async function checkClientUrl(report: Report, url: string, caller: Caller, remedies: Remedies): Promise<Asked> {
   const answer = await probe(url, { identity: caller.identity, timeoutMs: caller.flags.number('command-timeout') });
-  return checkAnswer(report, url, answer, caller, remedies);
+  const asked = await checkAnswer(report, url, answer, caller, remedies);
+  const sign = asked.metrics && findReplacement(asked.metrics);
+  if (sign !== undefined) report.addReplacement(url, { ...sign, cause: `it ${sign.cause}` });
+  return asked;
 }
 
 /** {@link checkClientUrl} for a member that was probed already. */

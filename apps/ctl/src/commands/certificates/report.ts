@@ -1,3 +1,4 @@
+import { UNFINISHED_REPLACEMENT } from '@kontiki/diagnosis';
 import { type Chain, endOf, pathOf, timeText, titleOf } from '../../certificates/chain.js';
 import { diagnose, error, type Finding, type Requirements } from '../../certificates/diagnose.js';
 import type { Host } from '../../host.js';
@@ -18,6 +19,7 @@ export class Report {
   readonly withinMs: number;
   readonly #expiries = new Map<string, Expiry>();
   readonly #findings = new Map<string, Finding & { readonly where: Set<string> }>();
+  #isReplacing = false;
 
   constructor(withinMs: number) {
     this.withinMs = withinMs;
@@ -53,6 +55,12 @@ export class Report {
       const key = JSON.stringify(finding);
       this.#findings.set(key, { ...finding, where: (this.#findings.get(key)?.where ?? new Set<string>()).add(where) });
     }
+  }
+
+  /** Adds a sign of an unfinished replacement of the CA. It changes the last line, but not the exit code. */
+  addReplacement(where: string, { cause, remedy }: Omit<Finding, 'severity'>): void {
+    this.#isReplacing = true;
+    this.add(where, { severity: 'warning', cause, remedy });
   }
 
   /** Runs a part of the check, whose failure must not hide the other parts. Its message has the remedy. */
@@ -92,6 +100,6 @@ export class Report {
       if (severity === 'error') stderr.write(`Problem: ${text}`);
       else stdout.write(`Warning: ${text}`);
     }
-    if (this.errorCount === 0) stdout.write('No problems found.\n');
+    if (this.errorCount === 0) stdout.write(`${this.#isReplacing ? UNFINISHED_REPLACEMENT : 'No problems found.'}\n`);
   }
 }

@@ -9,7 +9,7 @@ import { memberMetricsOf } from '../certificates/member-metrics.js';
 /** @returns `undefined` if these are not the metrics of a member */
 export function metricsFacts(url: string, text: string): ServerFacts | undefined {
   const metrics = parseMetrics(text);
-  const { id, knownPeers, activePeers, lacksLeader, expiries, clientExpiries, hasInvalidFiles } =
+  const { id, knownPeers, activePeers, lacksLeader, expiries, clients, clientExpiries, hasInvalidFiles } =
     memberMetricsOf(metrics);
   if (id === undefined || !/^[\da-f]+$/.test(id)) return undefined;
   const active = (metric: string) => seriesOf(metrics, metric).filter(({ value }) => value > 0);
@@ -39,6 +39,7 @@ export function metricsFacts(url: string, text: string): ServerFacts | undefined
     trouble: active('kontiki_server_trouble').map(({ label }) => label('kind')),
     waitingState: gate === 'serving' ? undefined : gate,
     hasInvalidCertificateFiles: hasInvalidFiles,
+    certificateState: { expiries, clients },
     version: active('etcd_server_version')[0]?.label('server_version'),
     startedMs: started && started * 1000,
     commitIndex: metrics.get('etcd_server_proposals_committed_total'),
