@@ -52,6 +52,22 @@ function who(options: Partial<GrpcChannelOptions>): Promise<string> {
   return outcome(channel.unary('/t.T/Who', Buffer.alloc(0)));
 }
 
+it.each(['TLSv1.2', 'TLSv1.3'] as const)(
+  'explains that a server of %s closes the connection without an alert',
+  async (maxVersion) => {
+    const ca = authority.certificate;
+    const as = (identity: Identity): Promise<string> => who({ tls: { ca, maxVersion, ...identity } });
+    expect(await as(await authority.issue({ untilMs: -60_000 }))).toMatch(
+      /^14.*client certificate expired on .*: renew it/,
+    );
+    expect(await as(await authority.issue({ fromMs: 3_600_000 }))).toMatch(
+      /^14.*client certificate is not valid before/,
+    );
+    expect(await as(await authority.issue({ usages: ['server'] }))).toMatch(/^14.*refuses the client certificate/);
+    expect(await as(await authority.issue({ commonName: 'renewed' }))).toBe('answered renewed');
+  },
+);
+
 it('authenticates with its certificate', async () => {
   const ca = authority.certificate;
   expect(await who({ tls: { ca, ...alice } })).toBe('answered alice');

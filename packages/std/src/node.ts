@@ -13,4 +13,5 @@ export { stayAlive } from './adapters/stay-alive.js';
 export { systemClock } from './adapters/system-clock.js';
 export { systemRandom } from './adapters/system-random.js';
 export { systemResolver } from './adapters/system-resolver.js';
+export { explainTlsRefusal } from './adapters/tls-refusal.js';
 export { HostResolver } from './host-resolver.js';

@@ -1,8 +1,8 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import { request as requestTls } from 'node:https';
-import type { ConnectionOptions } from 'node:tls';
+import type { ConnectionOptions, TLSSocket } from 'node:tls';
 import type { Failure } from '@kontiki/diagnosis';
-import { systemResolver } from '@kontiki/std/node';
+import { explainTlsRefusal, systemResolver } from '@kontiki/std/node';
 import { httpTargetOf } from './endpoint-url.js';
 
 const { request: requestPlain } = process.getBuiltinModule('node:http');
@@ -50,6 +50,7 @@ export function get(
         isConnected = true;
       }),
     );
+    if (isTls) request.on('socket', (socket) => explainTlsRefusal(socket as TLSSocket));
     request.on('error', reject);
     request.on('response', (response) => {
       const { statusCode, headers } = response;

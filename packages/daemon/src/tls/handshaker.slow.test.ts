@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { get } from 'node:http';
 import { createServer, type Server } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -301,6 +302,21 @@ describe('a dialled server', () => {
     const [error] = await once(socket, 'error').catch((reason: unknown) => [reason]);
     expect(error).toMatchObject({ message: 'remote error: tls: protocol version not supported' });
   });
+
+  it.each(['TLSv1.2', 'TLSv1.3'] as const)(
+    'that refuses the certificate without an alert is understood, with %s',
+    async (max) => {
+      install(await authority.issue({ ...THIS_SIDE, usages: ['server'] }));
+      const listener = await TestListener.open({ versions: { ...VERSIONS, max } });
+      const errors: string[] = [];
+      const request = get({ createConnection: () => listener.dialOut() }).on('error', ({ message }) =>
+        errors.push(message),
+      );
+      await new Promise((resolve) => request.once('close', resolve));
+      expect(errors).toEqual([expect.stringContaining('refuses the client certificate')]);
+      expect(listener.rejections).toEqual([expect.stringContaining('incompatible key usage')]);
+    },
+  );
 
   it('must have an allowed name and a certificate that is not revoked', async () => {
     const only = (name: string) =>

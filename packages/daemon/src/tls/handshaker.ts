@@ -10,7 +10,7 @@ import {
   TLSSocket,
 } from 'node:tls';
 import type { Clock, Logger } from '@kontiki/std';
-import { systemResolver } from '@kontiki/std/node';
+import { explainTlsRefusal, systemResolver } from '@kontiki/std/node';
 import { remoteAddressOf, unmapped } from '../address/remote-address.js';
 import { keyIdOf, PeerCertificate, presentedWith } from './certificate.js';
 import type { Purpose } from './certificate-fields.js';
@@ -140,7 +140,7 @@ export class TlsHandshaker {
       rejectUnauthorized: verifyServers && this.#contexts.verifier === undefined,
       checkServerIdentity: () => undefined,
     });
-    secure.once('error', (error: Error & { readonly reason?: string }) => {
+    explainTlsRefusal(secure).once('error', (error: Error & { readonly reason?: string }) => {
       // OpenSSL's own text has addresses and source lines instead of an explanation.
       if (error.reason !== undefined) error.message = handshakeProblem(error.reason);
     });

@@ -1,6 +1,6 @@
 import { connect as connectPlain, isIP, type Socket } from 'node:net';
 import { type ConnectionOptions, checkServerIdentity, connect as connectTls, type TLSSocket } from 'node:tls';
-import { systemResolver } from '@kontiki/std/node';
+import { explainTlsRefusal, systemResolver } from '@kontiki/std/node';
 import type { Address } from '../client/address.js';
 
 /** As for `https.request`, `createConnection` is called in place of `tls.connect`. */
@@ -17,7 +17,7 @@ export function dial(address: Address, authority: string | undefined, tls: TlsOp
   if (tls === undefined) return connectPlain({ ...address, lookup: systemResolver.lookup });
   const name = authority === undefined ? undefined : authority.replace(/:\d+$/, '').replace(/^\[(.*)\]$/, '$1');
   const serverName = tls.servername || (name ?? ('host' in address ? address.host : 'localhost'));
-  return (tls.createConnection ?? connectTls)({
+  const socket = (tls.createConnection ?? connectTls)({
     // SNI does not allow IP addresses, so only the certificate is checked.
     ...(isIP(serverName) === 0
       ? { servername: serverName }
@@ -27,4 +27,5 @@ export function dial(address: Address, authority: string | undefined, tls: TlsOp
     ...address,
     ALPNProtocols: ['h2'],
   });
+  return explainTlsRefusal(socket);
 }
