@@ -952,6 +952,9 @@ importers:
       '@kontiki/bbolt':
         specifier: workspace:^
         version: link:../../packages/bbolt
+      '@kontiki/daemon':
+        specifier: workspace:^
+        version: link:../../packages/daemon
       '@kontiki/grpc':
         specifier: workspace:^
         version: link:../../packages/grpc

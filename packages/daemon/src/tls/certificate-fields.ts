@@ -1,5 +1,6 @@
 import type { X509Certificate } from 'node:crypto';
 import { derObjectId, type Element, readDer, Tag } from './der.js';
+import { hasKnownForm } from './general-names.js';
 
 /** What the verification of a chain needs of a certificate, and Node does not tell. @see RFC 5280 §4 */
 export interface CertificateFields {
@@ -7,6 +8,8 @@ export interface CertificateFields {
   /** Encoded names. */
   readonly subject: Buffer;
   readonly issuer: Buffer;
+  readonly publicKeyInfo: Buffer;
+  readonly isVersion3: boolean;
   readonly hasSecureSignature: boolean;
   /** `undefined` for versions 1 and 2, which cannot say it. */
   readonly isCa: boolean | undefined;
@@ -19,13 +22,14 @@ export interface CertificateFields {
   readonly alternativeNames: readonly Element[];
   readonly nameConstraints: NameConstraints | undefined;
   readonly requiresPolicy: boolean;
+  /** The encoded extensions about policies. */
+  readonly policies: Readonly<Record<'asserted' | 'mappings' | 'constraints', Uint8Array | undefined>>;
   readonly hasUnknownCriticalExtension: boolean;
 }
 
 export type Purpose = 'client' | 'server';
 
 export interface NameConstraints {
-  readonly isCritical: boolean;
   readonly permitted: readonly Element[];
   readonly excluded: readonly Element[];
 }
@@ -45,7 +49,6 @@ const EXTENSIONS = {
   nameConstraints: id('2.5.29.30'),
   policyConstraints: id('2.5.29.36'),
   extendedKeyUsage: id('2.5.29.37'),
-  // These restrict nothing unless a policy is required.
   crlDistributionPoints: id('2.5.29.31'),
   certificatePolicies: id('2.5.29.32'),
   policyMappings: id('2.5.29.33'),
@@ -62,17 +65,18 @@ const SIGNATURES = new Set([
   id('1.3.101.112'),
 ]);
 const RSA_PSS = id('1.2.840.113549.1.1.10');
-const PSS_HASHES = new Set([1, 2, 3].map((n) => id(`2.16.840.1.101.3.4.2.${n}`)));
+/** SHA-256, SHA-384 and SHA-512, with their lengths in bytes. */
+const PSS_HASHES = new Map([32, 48, 64].map((bytes, i) => [id(`2.16.840.1.101.3.4.2.${i + 1}`), bytes]));
 
-/** Tags of optional fields: `[0]`, `[1]` and `[3]` with elements inside, and `[0]` with a plain value. */
-const Field = { First: 0xa0, Second: 0xa1, Extensions: 0xa3, FirstPlain: 0x80 } as const;
+/** Tags of optional fields: `[0]` to `[3]` with elements inside, and `[0]` with a plain value. */
+const Field = { First: 0xa0, Second: 0xa1, Third: 0xa2, Extensions: 0xa3, FirstPlain: 0x80 } as const;
 
 /** @throws Error if the certificate or an extension that matters is malformed */
 export function readFields(x509: X509Certificate): CertificateFields {
   const fields = inside(sequence(x509.raw)[0]);
   const hasVersion = fields[0]?.tag === Field.First;
   const isVersion3 = hasVersion && integer(inside(fields[0], Field.First)[0]) >= 2;
-  const [, algorithm, issuer, , subject, , ...optional] = fields.slice(hasVersion ? 1 : 0);
+  const [, algorithm, issuer, , subject, publicKeyInfo, ...optional] = fields.slice(hasVersion ? 1 : 0);
   const extensions = readExtensions(optional.find(({ tag }) => tag === Field.Extensions));
   const list = (name: keyof typeof EXTENSIONS): readonly Element[] | undefined => {
     const extension = extensions.get(EXTENSIONS[name]);
@@ -84,20 +88,34 @@ export function readFields(x509: X509Certificate): CertificateFields {
   const usages = list('extendedKeyUsage')?.map(objectId);
   const allows = (usage: string): boolean => usages?.some((each) => each === usage || each === USAGES.any) ?? true;
   const constraints = list('nameConstraints');
+  const nameConstraints = constraints && readConstraints(constraints);
+  const alternativeNames = list('subjectAltName') ?? [];
+  const isUnderstood = (name: string): boolean => {
+    if (name === EXTENSIONS.subjectAltName) return !isVersion3 || alternativeNames.some(hasKnownForm);
+    if (name !== EXTENSIONS.nameConstraints) return KNOWN_EXTENSIONS.has(name);
+    return !isVersion3 || [...nameConstraints!.permitted, ...nameConstraints!.excluded].every(hasKnownForm);
+  };
   return {
     x509,
+    isVersion3,
     subject: Buffer.from(contentsOf(subject, Tag.Sequence)),
     issuer: Buffer.from(contentsOf(issuer, Tag.Sequence)),
+    publicKeyInfo: Buffer.from(contentsOf(publicKeyInfo, Tag.Sequence)),
     hasSecureSignature: isSecure(inside(algorithm)),
     isCa: isVersion3 || basic !== undefined ? isTrue(basic?.[0]) : undefined,
     maxPathLength: pathLength === undefined ? Number.POSITIVE_INFINITY : integer(pathLength),
     maySignCertificates:
       keyUsage === undefined || ((contentsOf(readDer(keyUsage.value)[0], Tag.BitString)[1] ?? 0) & KEY_CERT_SIGN) !== 0,
     purposes: { client: allows(USAGES.client), server: allows(USAGES.server) },
-    alternativeNames: list('subjectAltName') ?? [],
-    nameConstraints: constraints && readConstraints(constraints, extensions.get(EXTENSIONS.nameConstraints)!),
+    alternativeNames,
+    nameConstraints,
+    policies: {
+      asserted: extensions.get(EXTENSIONS.certificatePolicies)?.value,
+      mappings: extensions.get(EXTENSIONS.policyMappings)?.value,
+      constraints: extensions.get(EXTENSIONS.policyConstraints)?.value,
+    },
     requiresPolicy: list('policyConstraints')?.some(({ tag }) => tag === Field.FirstPlain) ?? false,
-    hasUnknownCriticalExtension: [...extensions].some(([name, each]) => each.isCritical && !KNOWN_EXTENSIONS.has(name)),
+    hasUnknownCriticalExtension: [...extensions].some(([name, each]) => each.isCritical && !isUnderstood(name)),
   };
 }
 
@@ -112,7 +130,7 @@ function readExtensions(field: Element | undefined): ReadonlyMap<string, Extensi
   return extensions;
 }
 
-function readConstraints(fields: readonly Element[], { isCritical }: Extension): NameConstraints {
+function readConstraints(fields: readonly Element[]): NameConstraints {
   const subtrees = (tag: number): readonly Element[] =>
     fields
       .filter((field) => field.tag === tag)
@@ -123,14 +141,19 @@ function readConstraints(fields: readonly Element[], { isCritical }: Extension):
         return base;
       });
   if (fields.some(({ tag }) => tag !== Field.First && tag !== Field.Second)) throw new Error('invalid name constraint');
-  return { isCritical, permitted: subtrees(Field.First), excluded: subtrees(Field.Second) };
+  return { permitted: subtrees(Field.First), excluded: subtrees(Field.Second) };
 }
 
 function isSecure([algorithm, parameters]: readonly Element[]): boolean {
   if (objectId(algorithm) !== RSA_PSS) return SIGNATURES.has(objectId(algorithm));
-  // Without this field, the hash is SHA-1.
-  const [hash] = inside(parameters);
-  return hash?.tag === Field.First && PSS_HASHES.has(objectId(sequence(hash.contents)[0]));
+  // The defaults of these fields are those of SHA-1. etcd needs the same hash for the mask, and a salt of its length.
+  const [hash, mask, salt] = inside(parameters);
+  if (hash?.tag !== Field.First || mask?.tag !== Field.Second || salt?.tag !== Field.Third) return false;
+  const hashes = [sequence(hash.contents), inside(sequence(mask.contents)[1])];
+  const saltBytes = integer(readDer(salt.contents)[0]);
+  return hashes.every(
+    ([name, more]) => PSS_HASHES.get(objectId(name)) === saltBytes && (more?.tag ?? Tag.Null) === Tag.Null,
+  );
 }
 
 function contentsOf(element: Element | undefined, tag: number): Uint8Array {

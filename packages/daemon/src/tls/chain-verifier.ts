@@ -1,7 +1,10 @@
 import { X509Certificate } from 'node:crypto';
+import { isDeepStrictEqual } from 'node:util';
 import { type CertificateFields, type Purpose, readFields } from './certificate-fields.js';
+import { checkSyntax } from './certificate-syntax.js';
 import { allowsNames } from './name-constraints.js';
 import { pemBlocks } from './pem.js';
+import { mapsAnyPolicy } from './policy-mappings.js';
 
 export type ChainVerdict =
   /** `intermediates` are the CAs between the certificate and `anchor`, the one of the CA file. */
@@ -19,7 +22,7 @@ export interface VerifyOptions {
 const MAX_CANDIDATES = 100;
 const MAX_REMEMBERED_INTERMEDIATES = 1000;
 const MIN_RSA_BITS = 1024;
-const CURVES: ReadonlySet<string | undefined> = new Set(['secp224r1', 'prime256v1', 'secp384r1', 'secp521r1']);
+const MAX_RSA_EXPONENT = 2n ** 31n - 1n;
 export const UNKNOWN_AUTHORITY = 'certificate signed by unknown authority';
 
 type Path = readonly CertificateFields[];
@@ -31,16 +34,21 @@ type Path = readonly CertificateFields[];
  */
 export class ChainVerifier {
   readonly #anchors: readonly CertificateFields[];
+  /** Why certificates of the CA file are no anchors, by subject. */
+  readonly #malformed = new Map<string, string>();
   /** Those of trusted chains by fingerprint, for resumed sessions. The least recently used one is first. */
   readonly #intermediates = new Map<string, CertificateFields>();
 
-  /** @param ca  PEM. As in etcd, a certificate with a malformed extension is trusted for nothing. */
+  /** @param ca  PEM. As in etcd, a malformed certificate is trusted for nothing. */
   constructor(ca: Buffer) {
     this.#anchors = pemBlocks(ca.toString('latin1')).flatMap(({ label, text }) => {
       if (label !== 'CERTIFICATE') return [];
+      let x509: X509Certificate | undefined;
       try {
-        return [readFields(new X509Certificate(text))];
-      } catch {
+        x509 = new X509Certificate(text);
+        return [parse(x509)];
+      } catch (error) {
+        if (x509 !== undefined) this.#malformed.set(x509.subject, (error as Error).message);
         return [];
       }
     });
@@ -49,12 +57,15 @@ export class ChainVerifier {
   /** @param presented  the certificate of the other side, then the others that it has sent, in any order */
   verify(presented: readonly X509Certificate[], options: VerifyOptions): ChainVerdict {
     try {
-      const [leaf, ...others] = presented.map(readFields);
+      const [leaf, ...others] = presented.map(parse);
       const found = this.#findPath(
         leaf!,
         options.isResumed ? [...others, ...this.#intermediates.values()] : others,
         options,
       );
+      const flaw =
+        found === UNKNOWN_AUTHORITY && presented.map(({ issuer }) => this.#malformed.get(issuer)).find(Boolean);
+      if (flaw) return { kind: 'rejected', reason: `malformed certificate in the CA file: ${flaw}` };
       if (typeof found === 'string') return { kind: 'rejected', reason: found };
       const intermediates = found.slice(1, -1);
       for (const each of intermediates) this.#remember(each);
@@ -74,7 +85,7 @@ export class ChainVerifier {
     const issuers = [...this.#anchors, ...others];
     const extend = (path: Path): Path | undefined => {
       for (const [i, issuer] of issuers.entries()) {
-        if (!issuer.subject.equals(path.at(-1)!.issuer) || path.some((link) => isSame(link, issuer))) continue;
+        if (!issuer.subject.equals(path.at(-1)!.issuer) || path.some((link) => hasSameHolder(link, issuer))) continue;
         if (++candidates > MAX_CANDIDATES) return undefined;
         const longer = [...path, issuer];
         const isAnchor = i < this.#anchors.length;
@@ -98,6 +109,19 @@ export class ChainVerifier {
   }
 }
 
+function parse(x509: X509Certificate): CertificateFields {
+  checkSyntax(x509);
+  return readFields(x509);
+}
+
+/** A holder appears in a path only once, even with several certificates. */
+function hasSameHolder(a: CertificateFields, b: CertificateFields): boolean {
+  const namesOf = ({ isVersion3, alternativeNames }: CertificateFields): unknown =>
+    isVersion3 ? alternativeNames : [];
+  if (!a.subject.equals(b.subject) || !isDeepStrictEqual(namesOf(a), namesOf(b))) return false;
+  return a.publicKeyInfo.equals(b.publicKeyInfo);
+}
+
 function isSame(a: CertificateFields, b: CertificateFields): boolean {
   return a.x509.raw.equals(b.x509.raw);
 }
@@ -111,7 +135,9 @@ function isSigned(path: Path): boolean {
 /** What is required of every certificate of a path. */
 function problemOf(certificate: CertificateFields, { purpose, nowMs }: VerifyOptions): string | undefined {
   const { x509, purposes, hasUnknownCriticalExtension } = certificate;
-  if (!(Date.parse(x509.validFrom) <= nowMs && nowMs <= Date.parse(x509.validTo)))
+  // `Date.parse` takes the year 49 for 2049.
+  const hasShortYear = / \d\d?(?: GMT)?$/.test(x509.validTo);
+  if (hasShortYear || !(Date.parse(x509.validFrom) <= nowMs && nowMs <= Date.parse(x509.validTo)))
     return 'certificate has expired or is not yet valid';
   if (hasUnknownCriticalExtension) return 'unhandled critical extension';
   if (!purposes[purpose]) return 'certificate specifies an incompatible key usage';
@@ -121,24 +147,28 @@ function problemOf(certificate: CertificateFields, { purpose, nowMs }: VerifyOpt
 function problemOfIssuers(path: Path, options: VerifyOptions): string | undefined {
   for (let i = 1; i < path.length; i++) {
     const [child, issuer] = [path[i - 1]!, path[i]!];
-    const { isCa, maySignCertificates, maxPathLength, nameConstraints } = issuer;
+    const { isCa, maySignCertificates, maxPathLength, isVersion3 } = issuer;
     if (!child.hasSecureSignature) return 'certificate is signed with an insecure or unsupported algorithm';
     if (child.requiresPolicy) return 'certificate requires an explicit policy, which is not supported';
     // A certificate of version 1 is a CA only if the CA file has it.
-    if (!(isCa ?? i === path.length - 1) || !maySignCertificates)
+    if (isCa === false || !(isVersion3 || i === path.length - 1) || !maySignCertificates)
       return 'certificate is not authorized to sign other certificates';
     if (i - 1 > maxPathLength) return 'too many intermediates for path length constraint';
-    if (nameConstraints !== undefined && !path.slice(0, i).every((below) => allowsNames(nameConstraints, below)))
+    if (!path.slice(0, i).every((below) => allowsNames(issuer, below)))
       return 'a root or intermediate certificate is not authorized to sign for this name';
     const problem = problemOf(issuer, options);
     if (problem !== undefined) return problem;
+    const exponent = issuer.x509.publicKey.asymmetricKeyDetails?.publicExponent;
+    if (exponent !== undefined && (exponent < 3n || exponent % 2n === 0n || exponent > MAX_RSA_EXPONENT))
+      return 'certificate is signed by an RSA key with an insecure or unsupported exponent';
   }
-  return undefined;
+  return mapsAnyPolicy(path.slice(1, -1).reverse()) ? 'certificate has an invalid policy mapping' : undefined;
 }
 
+/** `checkSyntax` has checked the curve. */
 function hasSecureKey({
   publicKey: { asymmetricKeyType: type, asymmetricKeyDetails: details },
 }: X509Certificate): boolean {
   if (type === 'rsa') return (details?.modulusLength ?? 0) >= MIN_RSA_BITS;
-  return type === 'ed25519' || (type === 'ec' && CURVES.has(details?.namedCurve));
+  return type === 'ed25519' || type === 'ec';
 }

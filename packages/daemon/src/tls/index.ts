@@ -5,6 +5,7 @@ export { ChainVerifier } from './chain-verifier.js';
 export { createTlsHandshaker } from './create-handshaker.js';
 export { CredentialReloader, type CredentialReloaderOptions } from './credential-reloader.js';
 export { readCertificates, readPair } from './credentials.js';
+export { der, derObjectId, derTime, Tag } from './der.js';
 export { asksForCertificates, type SideFlags, tlsSide, tlsVersions } from './flags.js';
 export { TlsHandshaker } from './handshaker.js';
 export { checkPermissions, isReadableByAll } from './key-permissions.js';

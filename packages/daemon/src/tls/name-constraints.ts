@@ -1,11 +1,10 @@
 import { isIP } from 'node:net';
-import type { CertificateFields, NameConstraints } from './certificate-fields.js';
+import type { CertificateFields } from './certificate-fields.js';
 import { type Element, readDer } from './der.js';
+import { Form, hostOfUri, isDomain, latin1, parseMailbox } from './general-names.js';
 
-/** Tags of a `GeneralName`. */
-const Form = { Email: 0x81, Dns: 0x82, Directory: 0xa4, Uri: 0x86, Address: 0x87 } as const;
-/** The forms that etcd knows. It refuses a CA with a critical constraint of another form. */
-const CRITICAL_FORMS: ReadonlySet<number> = new Set([Form.Email, Form.Dns, Form.Uri, Form.Address]);
+/** The beginning of an IPv4 address in IPv6 form. */
+const MAPPED_PREFIX = Buffer.from('00000000000000000000ffff', 'hex');
 
 /**
  * Whether a CA may issue a certificate with these names. The common name is no host name. A name that cannot be
@@ -15,10 +14,13 @@ const CRITICAL_FORMS: ReadonlySet<number> = new Set([Form.Email, Form.Dns, Form.
  * @see RFC 5280 §4.2.1.10
  */
 export function allowsNames(
-  { isCritical, permitted, excluded }: NameConstraints,
-  { subject, alternativeNames }: CertificateFields,
+  issuer: CertificateFields,
+  { subject, alternativeNames, isVersion3 }: CertificateFields,
 ): boolean {
-  if (isCritical && [...permitted, ...excluded].some(({ tag }) => !CRITICAL_FORMS.has(tag))) return false;
+  if (issuer.nameConstraints === undefined) return true;
+  const { permitted, excluded } = issuer.nameConstraints;
+  const isEnforcedByEtcd = issuer.isVersion3 && isVersion3;
+  if (isEnforcedByEtcd && !alternativeNames.every((name) => passesEtcdChecks(name, permitted))) return false;
   const names = subject.length === 0 ? alternativeNames : [...alternativeNames, { tag: Form.Directory, subject }];
   return names.every((name) => {
     const compare = (subtrees: readonly Element[], isExclusion: boolean): readonly (boolean | undefined)[] =>
@@ -33,24 +35,68 @@ export function allowsNames(
   });
 }
 
+/** Below a constrained CA, etcd needs well-formed names, also of forms without a constraint. */
+function passesEtcdChecks({ tag, contents }: Element, permitted: readonly Element[]): boolean {
+  switch (tag) {
+    case Form.Dns:
+      return isDomain(latin1(contents));
+    case Form.Email:
+      return parseMailbox(latin1(contents)) !== undefined;
+    case Form.Uri: {
+      const hostAndPort = hostOfUri(latin1(contents)) ?? '';
+      const host = hostAndPort.replace(/:\d*$/, '');
+      return hostAndPort !== '' && isDomain(host) && !host.includes(':') && isIP(host) === 0;
+    }
+    case Form.Address:
+      return isInPermittedRange(contents, permitted);
+    default:
+      return true;
+  }
+}
+
+/**
+ * For etcd, an IPv4 address in IPv6 form is only in ranges of that form. A range that is written with host bits, such as
+ * 10.0.0.5/8, begins at that address, unless it is the lowest one.
+ */
+function isInPermittedRange(address: Uint8Array, permitted: readonly Element[]): boolean {
+  const isMapped = (bytes: Uint8Array): boolean => MAPPED_PREFIX.equals(bytes.subarray(0, MAPPED_PREFIX.length));
+  const ranges = permitted
+    .filter(({ tag, contents }) => tag === Form.Address && contents.length === 2 * address.length)
+    .map(({ contents }) => contents)
+    .sort(Buffer.compare);
+  const contains = (range: Uint8Array, i: number): boolean =>
+    isInRange(address, range) &&
+    isMapped(range) === isMapped(address) &&
+    (i === 0 || Buffer.compare(range.subarray(0, address.length), address) <= 0);
+  return ranges.length === 0 || ranges.some(contains);
+}
+
+/** @param range  an address, followed by its mask */
+function isInRange(address: Uint8Array, range: Uint8Array): boolean {
+  const { length } = address;
+  return range.length === 2 * length && address.every((byte, i) => ((byte ^ range[i]!) & range[length + i]!) === 0);
+}
+
 /** @returns `undefined` if the name cannot be compared */
 function isWithin({ tag, contents }: Element, base: Uint8Array, isExclusion: boolean): boolean | undefined {
   const [name, constraint] = [textOf(contents), textOf(base)];
+  const matches = (host: string): boolean | undefined => {
+    // A wildcard also stands for an excluded host.
+    const parent = /^\*[^.]*(\..*)?$/.exec(host);
+    const coversBase = parent !== null && (parent[1] ?? '') === constraint.replace(/^[^.]+/, '');
+    return (isExclusion && coversBase && (parent[1] !== undefined || name === '*')) || isInDomain(host, constraint);
+  };
   switch (tag) {
     case Form.Address:
-      return (
-        base.length === 2 * contents.length &&
-        contents.every((byte, i) => ((byte ^ base[i]!) & base[contents.length + i]!) === 0)
-      );
-    case Form.Dns: {
-      // A wildcard also stands for an excluded host.
-      const coversBase = isExclusion && name === constraint.replace(/^[^.]+/, '*');
-      return coversBase || isInDomain(name, constraint);
-    }
+      return isInRange(contents, base);
+    case Form.Dns:
+      return matches(name);
     case Form.Email: {
-      const host = /^[^@"\\]+@([^@]+)$/.exec(name)?.[1];
-      if (host === undefined) return undefined;
-      return constraint.includes('@') ? name === constraint : isInDomain(host, constraint);
+      const mailbox = parseMailbox(latin1(contents));
+      if (mailbox === undefined || mailbox.domain.includes('@')) return undefined;
+      if (!constraint.includes('@')) return matches(mailbox.domain);
+      const other = parseMailbox(latin1(base));
+      return mailbox.local === other?.local && mailbox.domain === other.domain;
     }
     case Form.Uri: {
       const host = /^[a-z][a-z\d+.-]*:\/\/([\w.-]+)(?::\d*)?(?:[/?#]|$)/.exec(name)?.[1];
@@ -65,7 +111,7 @@ function isWithin({ tag, contents }: Element, base: Uint8Array, isExclusion: boo
 
 /** A domain with a leading dot has only the names below it. */
 function isInDomain(host: string, domain: string): boolean | undefined {
-  if (!/^[!-~]+$/.test(host) || host.split('.').includes('')) return undefined;
+  if (host === '' || !isDomain(host)) return undefined;
   return domain === '' || host === domain || host.endsWith(domain.startsWith('.') ? domain : `.${domain}`);
 }
 
@@ -87,5 +133,5 @@ function partsOf(name: Uint8Array): readonly string[] {
 }
 
 function textOf(bytes: Uint8Array): string {
-  return Buffer.from(bytes).toString('latin1').toLowerCase();
+  return latin1(bytes).toLowerCase();
 }
