@@ -20,6 +20,8 @@ import type { Entry, EntryKind, LogIndex, NodeId, Snapshot, Term } from './types
  * | `timeoutNow`     | MsgTimeoutNow        |                                                                      |
  * | `readIndex`      | MsgReadIndex         | term 0, entries[0].data = `context`                                  |
  * | `readIndexReply` | MsgReadIndexResp     | index, entries[0].data = `context`                                   |
+ *
+ * etcd has no form for what the options `directReads` and `followerCommit` add.
  */
 export type Message =
   | ProposeMessage
@@ -40,7 +42,7 @@ export type Message =
 interface Envelope {
   readonly from: NodeId;
   readonly to: NodeId;
-  /** The sender's term. It is 0 in `readIndex`, and in a `propose` that may be appended in any term. */
+  /** The sender's term. It is 0 in a `readIndex` without `directReads`, and in a `propose` that may be appended in any term. */
   readonly term: Term;
 }
 
@@ -116,6 +118,8 @@ export interface HeartbeatMessage extends Envelope {
   readonly commit: LogIndex;
   /** Identifies a round of linearizable reads (dissertation §6.4); empty if there is none. */
   readonly context: Uint8Array;
+  /** With `followerCommit`: entries up to here are committed once they are durable on the receiver. Gets no reply. */
+  readonly offer?: LogIndex;
 }
 
 export interface HeartbeatReplyMessage extends Envelope {
@@ -146,4 +150,6 @@ export interface ReadIndexReplyMessage extends Envelope {
   readonly index: LogIndex;
   /** Of the request. */
   readonly context: Uint8Array;
+  /** With `followerCommit`: `index` is only offered, and may never be committed. */
+  readonly isOffer?: true;
 }

@@ -33,11 +33,23 @@ export interface RaftOptions {
    * apart from those of a member that was not restored. Default 1.
    */
   readonly minTerm?: number | undefined;
+  /**
+   * Whether this member's `readIndex` messages to a leader carry its term. If the two are a quorum, the leader then
+   * replies without a round of heartbeats. Must be false for a member of etcd. Default: for none.
+   */
+  readonly directReads?: ((leader: NodeId) => boolean) | undefined;
+  /**
+   * Whether this member, while it leads, lets a follower commit what is durable on both of them, if they are a quorum.
+   * That saves the follower a round trip, but reads wait while no follower can write. Must be true only if the follower
+   * knows, and the transport delivers, the fields `offer` and `isOffer` of messages. Default: for none.
+   */
+  readonly followerCommit?: ((follower: NodeId) => boolean) | undefined;
 }
 
 export type ResolvedOptions = { readonly [Name in keyof RaftOptions]-?: Exclude<RaftOptions[Name], undefined> };
 
 const MIB = 1024 * 1024;
+const forNone = (): boolean => false;
 
 /** Validates the options and adds defaults. Throws RaftError INVALID_OPTIONS, which names the field. */
 export function resolveOptions(options: RaftOptions): ResolvedOptions {
@@ -54,6 +66,8 @@ export function resolveOptions(options: RaftOptions): ResolvedOptions {
     preVote: true,
     checkQuorum: true,
     minTerm: 1,
+    directReads: forNone,
+    followerCommit: forNone,
   };
   const resolved = withDefaults(defaults, options);
   if (resolved.id === NO_NODE) throw invalid('id must not be 0');
@@ -70,6 +84,9 @@ export function resolveOptions(options: RaftOptions): ResolvedOptions {
   ] as const) {
     const value = resolved[field];
     if (!Number.isSafeInteger(value) || value < 1) throw invalid(`${field} must be an integer above 0, is ${value}`);
+  }
+  for (const field of ['directReads', 'followerCommit'] as const) {
+    if (typeof resolved[field] !== 'function') throw invalid(`${field} must be a function, such as () => true`);
   }
   if (resolved.electionTicks <= resolved.heartbeatTicks) {
     throw invalid(

@@ -1,7 +1,8 @@
 import { campaign, handleLeaderExit, takeOverWhenApplied, voteIsDurable } from './core/campaign.js';
 import { appendChange, type ProposalRejection, propose } from './core/leader.js';
+import { commitOffered, flushOffers } from './core/offers.js';
 import { PersistQueue } from './core/persist-queue.js';
-import { flushReads, ownReadIndex, requestRead } from './core/read-index.js';
+import { directReadIndex, flushOfferedReads, flushReads, ownReadIndex, requestRead } from './core/read-index.js';
 import { adoptSnapshot, applyChange, leaveJointWhenApplied } from './core/reconfigure.js';
 import { flushAppends, maybeCommit, sendSnapshots } from './core/replicate.js';
 import { State, type StateOptions } from './core/state.js';
@@ -120,6 +121,12 @@ export class RawNode {
     return ownReadIndex(this.#state);
   }
 
+  /** See `RaftDriver.canReadFor`. */
+  canReadFor(follower: NodeId, term: Term): boolean {
+    const index = directReadIndex(this.#state, follower, term);
+    return index !== undefined && index <= this.#state.log.applied;
+  }
+
   /** Starts a leadership transfer to `target`, or asks the leader to do so. */
   transferLeadership(target: NodeId): void {
     const { role, leader, term, outbox } = this.#state;
@@ -179,6 +186,7 @@ export class RawNode {
     const { hardState } = persist;
     if (hardState !== undefined && hardState.term === state.term && hardState.vote === state.id) voteIsDurable(state);
     if (state.role === 'leader' && state.self?.accepted(state.log.durable) === true) maybeCommit(state);
+    if (state.role === 'follower') commitOffered(state);
   }
 
   /** All entries up to `index` are applied, or restored from a snapshot. */
@@ -196,9 +204,11 @@ export class RawNode {
    */
   ready(options: { readonly canPersist?: boolean } = {}): Ready | undefined {
     const state = this.#state;
+    flushOfferedReads(state);
     if (state.role === 'leader') {
       flushReads(state);
       flushAppends(state);
+      flushOffers(state);
     }
     const canPersist = options.canPersist ?? true;
     const persist = canPersist ? this.#persistQueue.take(state) : undefined;

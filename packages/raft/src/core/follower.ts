@@ -6,6 +6,8 @@ import type { LogIndex } from '../types.js';
 import { NO_NODE } from '../types.js';
 import { handleTimeoutNow } from './campaign.js';
 import { checkLeaderCommit, checkSameHistory, isCommitQuery } from './divergence.js';
+import { acceptOffer } from './offers.js';
+import { receiveReadIndex } from './read-index.js';
 import type { State } from './state.js';
 
 /** Handles a message of the current term, or without a term, as a follower. */
@@ -28,7 +30,7 @@ export function stepFollower(state: State, message: Message): void {
       break;
     case 'readIndexReply':
       if (isCommitQuery(message.context)) checkLeaderCommit(message, message.term);
-      else state.confirmedReads.push({ context: message.context, index: message.index });
+      else receiveReadIndex(state, message);
       break;
     default:
       break;
@@ -83,8 +85,9 @@ function heartbeat(state: State, message: HeartbeatMessage): void {
     );
   }
   state.log.commitTo(message.commit);
-  const { from, context } = message;
-  state.outbox.send({ type: 'heartbeatReply', from: state.id, to: from, term: state.term, context });
+  const { from, context, offer } = message;
+  if (offer !== undefined) acceptOffer(state, offer);
+  else state.outbox.send({ type: 'heartbeatReply', from: state.id, to: from, term: state.term, context });
 }
 
 function snapshot(state: State, { from, snapshot }: SnapshotMessage): void {

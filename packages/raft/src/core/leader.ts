@@ -4,7 +4,7 @@ import type { AppendReplyMessage, HeartbeatReplyMessage, Message, ProposedEntry 
 import type { Progress } from '../progress/progress.js';
 import { isVoter } from '../quorum/joint.js';
 import { type EntryKind, NO_NODE } from '../types.js';
-import { acknowledgeRound, requestRead } from './read-index.js';
+import { acknowledgeRound, answerRead } from './read-index.js';
 import { checkChange } from './reconfigure.js';
 import { appendOwn, markDue, maybeCommit } from './replicate.js';
 import type { State } from './state.js';
@@ -20,7 +20,7 @@ export function stepLeader(state: State, message: Message): void {
       proposeForwarded(state, message.entries);
       return;
     case 'readIndex':
-      requestRead(state, { from: message.from, context: message.context });
+      answerRead(state, message);
       return;
     case 'transferLeader':
       transferLeadership(state, message.from);

@@ -80,4 +80,6 @@ function reset(state: State, term: Term): void {
   state.uncommittedBytes = 0;
   state.tracker.reset(state.log.last);
   state.reads.clear();
+  state.offered = 0;
+  state.offeredReads = [];
 }

@@ -10,7 +10,8 @@ import { isVoter } from '../quorum/joint.js';
 import type { ReadState } from '../ready.js';
 import { type ConfState, type HardState, type LogIndex, NO_NODE, type NodeId, type Role, type Term } from '../types.js';
 import { Outbox } from './outbox.js';
-import { PendingReads } from './pending-reads.js';
+import { type ConfirmedRead, PendingReads } from './pending-reads.js';
+import { recoveredCommit } from './recovered-commit.js';
 
 export interface StateOptions {
   readonly raft: RaftOptions;
@@ -42,6 +43,10 @@ export class State {
 
   /** Confirmed reads of this node's own callers, until the next ready. */
   confirmedReads: ReadState[] = [];
+  /** Confirmed reads whose index is only offered. They wait for its commit, and are dropped at an election. */
+  offeredReads: ConfirmedRead[] = [];
+  /** The highest offer of this term that this member has made as the leader, or has received as a follower. */
+  offered: LogIndex = 0;
 
   term: Term = 0;
   vote: NodeId = NO_NODE;
@@ -84,7 +89,10 @@ export class State {
       );
     }
     // Applied entries were committed, even if the higher commit index was lost in a crash.
-    const committed = Math.max(hard.commit, applied);
+    const stored = Math.max(hard.commit, applied);
+    // The changes of an unfinished bootstrap name only some of the first members, which must not elect a leader.
+    const isBootstrapping = stored === 0 && options.confState.voters.length === 0;
+    const committed = isBootstrapping ? stored : recoveredCommit(log, stored);
     this.log = new RaftLog(log, { committed, applied });
     this.term = Math.max(hard.term, this.log.lastTerm);
     // A vote of an earlier term does not count in this one.
@@ -117,6 +125,7 @@ export class State {
   }
 
   check(): void {
+    assert(this.role !== 'leader' || this.offered <= this.log.durable, 'a leader has offered what is not durable');
     assert(this.role !== 'leader' || this.leader === this.id, 'a leader has another leader');
     assert(this.role === 'leader' || this.leader !== this.id, 'a member that is not the leader follows itself');
     assert(

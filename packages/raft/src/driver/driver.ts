@@ -197,6 +197,16 @@ export class RaftDriver<Outcome> {
     return index !== undefined && this.applied.value >= index;
   }
 
+  /**
+   * Like {@link canReadLocally}, for requests that a follower has forwarded with its term. True if this member leads in
+   * that term, the two are a quorum, and everything that any member may have acknowledged is applied here.
+   *
+   * @param term must have been read by the follower after it received the last of these requests
+   */
+  canReadFor(follower: NodeId, term: Term): boolean {
+    return !this.#stopped && this.#node.canReadFor(follower, term);
+  }
+
   /** @deprecated Use `canReadLocally`. */
   get isCurrent(): boolean {
     return this.canReadLocally;

@@ -45,6 +45,7 @@ export interface AdmissionContext {
  */
 export class Admission {
   readonly #context: AdmissionContext;
+  readonly #directReaders = new Set<NodeId>();
 
   constructor(context: AdmissionContext) {
     this.#context = context;
@@ -59,6 +60,7 @@ export class Admission {
       met: storage.identity.peer(peer)?.identity,
       isStranger: storage.removed.includes(peer) || !links.members.some(({ id }) => id === peer),
       hasPeers: storage.identity.hasPeers,
+      directReads: true,
       runs,
       applied: status().applied,
       addresses: links.founders,
@@ -96,6 +98,13 @@ export class Admission {
       believes && identity.learn(sender.cluster),
     ]);
     if (sender !== undefined) links.hear(sender.addresses);
+    if (sender?.directReads === true) this.#directReaders.add(from);
+    else this.#directReaders.delete(from);
+  }
+
+  /** As the peer said when it last connected. */
+  knowsDirectReads(peer: NodeId): boolean {
+    return this.#directReaders.has(peer);
   }
 
   /**

@@ -31,6 +31,8 @@ export interface Description {
   readonly isStranger?: boolean;
   /** Whether it has had a peer since its cluster began. */
   readonly hasPeers?: boolean;
+  /** Whether it takes the term in a `readIndex` message as a confirmation. */
+  readonly directReads?: boolean;
   /** Its last starts; the present one is the last. */
   readonly runs: readonly Run[];
   readonly applied: LogIndex;

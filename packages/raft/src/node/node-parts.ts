@@ -33,6 +33,8 @@ export interface NodeParts<Result> {
   /** Of the `peers` option. */
   readonly addresses: ReadonlyMap<NodeId, string>;
   readonly electionTicks: number;
+  /** Whether the transport may be given a `readIndex` with a term. */
+  directReads(leader: NodeId): boolean;
   readonly limits: Pick<RaftDriverOptions<unknown>, 'raft'>;
 }
 

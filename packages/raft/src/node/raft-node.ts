@@ -59,6 +59,10 @@ export class RaftNode<Result> {
       ...options,
       ...parts.limits,
       ...{ transport, stateMachine, snapshots, clock, random, scheduler, writer: storage },
+      raft: {
+        ...parts.limits.raft,
+        directReads: (leader) => parts.directReads(leader) && admission.knowsDirectReads(leader),
+      },
       confState: storage.confState,
       log: storage.recovered,
       applied: storage.recovered.snapshot?.index ?? 0,
@@ -88,7 +92,7 @@ export class RaftNode<Result> {
       catchUp: (signal) => this.#becomeCurrent(signal),
       call: (attempt, signal) => this.#call(attempt, 'PROPOSAL_TIMED_OUT', signal),
     });
-    const admission = new Admission({
+    const admission: Admission = new Admission({
       ...{ ...context, storage, links },
       status: () => driver.status(),
       isStopping: () => this.#stopping !== undefined,

@@ -47,6 +47,12 @@ export async function startRaftNode<Result>(options: AnyNodeOptions<Result>): Pr
   checkNodeOptions(options);
   const { id, peers, directory, join = false, cluster = '', logger = noopLogger, raft, ports = SYSTEM } = options;
   const { electionTicks } = resolveOptions({ ...raft, id });
+  if (raft !== undefined && 'followerCommit' in raft) {
+    throw new RaftError(
+      'INVALID_OPTIONS',
+      'raft.followerCommit needs a RaftDriver with your own transport: leave it out',
+    );
+  }
   const addresses = parsePeers(peers);
   const ownAddress = addresses.get(id);
   if (ownAddress === undefined) {
@@ -95,9 +101,10 @@ export async function startRaftNode<Result>(options: AnyNodeOptions<Result>): Pr
     });
     const limits = limitsOf(options, overflow);
     const window = onDisk && new CommandWindow(limits.maxUnappliedBytes! / 4, options.maxWaitingBytes ?? 64 * MIB);
+    const directReads = raft?.directReads ?? (() => transport instanceof TcpTransport);
     return new RaftNode(options, {
       ...{ storage, transport, ports, commands, stateMachine, snapshots, overflow, window, applyTime },
-      ...{ handlers, addresses, electionTicks, limits },
+      ...{ handlers, addresses, electionTicks, limits, directReads },
     });
   } catch (error) {
     await transport?.close();

@@ -20,6 +20,11 @@ export function jointVote(joint: JointVoters, votes: ReadonlyMap<NodeId, boolean
   return incoming === 'lost' || outgoing === 'lost' ? 'lost' : 'pending';
 }
 
+/** Whether these two members alone are a majority of each half. */
+export function areQuorum(joint: JointVoters, a: NodeId, b: NodeId): boolean {
+  return jointIndex(joint, (id) => (id === a || id === b ? 1 : 0)) === 1;
+}
+
 export function isVoter(joint: JointVoters, id: NodeId): boolean {
   return joint.voters.has(id) || joint.outgoing.has(id);
 }

@@ -26,11 +26,12 @@ function details(message: Message): string {
     case 'snapshot':
       return ` up to ${message.snapshot.meta.index}/${message.snapshot.meta.term} ${describeConfState(message.snapshot.meta.confState)}`;
     case 'heartbeat':
+      if (message.offer !== undefined) return ` commit=${message.commit} offer=${message.offer}`;
       return ` commit=${message.commit}${message.context.length > 0 ? ' read' : ''}`;
     case 'heartbeatReply':
       return message.context.length > 0 ? ' read' : '';
     case 'readIndexReply':
-      return ` index=${message.index}`;
+      return ` index=${message.index}${message.isOffer ? ' offered' : ''}`;
     case 'readIndex':
     case 'timeoutNow':
     case 'transferLeader':

@@ -152,7 +152,8 @@ export class Member {
     }
     const torn = this.writes[survived]?.persist;
     if (torn !== undefined && torn.entries.length > 0) {
-      this.#disk.store(torn, this.#random.int(torn.entries.length));
+      const { hardState: _, ...beforeHardState } = torn;
+      this.#disk.store(beforeHardState, this.#random.int(torn.entries.length + 1));
     }
     this.writes.length = 0;
     this.applications.length = 0;

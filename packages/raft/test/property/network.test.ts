@@ -32,6 +32,7 @@ describe('Raft keeps its guarantees under network, disk and process faults', () 
 
   it('the schedules reach the intended situations', () => {
     const total = { answeredReads: 0, leaders: 0, restarts: 0, snapshots: 0, configurations: 0, stranded: 0 };
+    let [earlyCommits, missedChanges] = [0, 0];
     for (let seed = 0; seed < 40; seed++) {
       const { counts } = run(seed, 3, 1500, {}, seed % 2 === 0);
       total.answeredReads += counts.answeredReads;
@@ -39,6 +40,8 @@ describe('Raft keeps its guarantees under network, disk and process faults', () 
       total.restarts += counts.restarts;
       total.snapshots += counts.snapshots;
       total.configurations += counts.configurations.size;
+      earlyCommits += counts.earlyCommits;
+      missedChanges += counts.missedChanges;
       total.stranded += counts.stranded;
     }
     expect(total.answeredReads).toBeGreaterThan(50);
@@ -46,6 +49,8 @@ describe('Raft keeps its guarantees under network, disk and process faults', () 
     expect(total.restarts).toBeGreaterThan(50);
     expect(total.snapshots).toBeGreaterThan(20);
     expect(total.configurations).toBeGreaterThan(40);
+    expect(earlyCommits).toBeGreaterThan(20);
+    expect(missedChanges).toBeGreaterThan(2);
     expect(total.stranded).toBeLessThan(3);
   });
 });

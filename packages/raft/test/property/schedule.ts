@@ -1,11 +1,13 @@
 import { assert, SeededRandom, toLatin1 } from '@kontiki/std';
-import { RaftError, type RaftOptions } from '../../src/index.js';
+import { type Entry, type MultiChange, RaftError, type RaftOptions } from '../../src/index.js';
 import { describeConfState } from '../../src/testing/describe.js';
 import { allInvariants } from '../../src/testing/invariants/all.js';
 import type { MemberView } from '../../src/testing/invariants/invariant.js';
 import { StateMachineSafety } from '../../src/testing/invariants/state-machine-safety.js';
 import { type Member, viewOf } from '../../src/testing/member.js';
 import { Network } from '../../src/testing/network.js';
+
+const isChange = ({ kind }: Entry): boolean => kind !== 'normal';
 
 /** Random events in a cluster from one seed, with the properties that must hold after every step. */
 export class Schedule {
@@ -21,6 +23,8 @@ export class Schedule {
   readonly counts = {
     answeredReads: 0,
     ownReads: 0,
+    earlyCommits: 0,
+    missedChanges: 0,
     leaders: new Set<number>(),
     restarts: 0,
     snapshots: 0,
@@ -29,20 +33,24 @@ export class Schedule {
   };
 
   readonly #changing: boolean;
+  /** Whether each step also does some pending work. Otherwise messages pile up, and few entries are committed. */
+  readonly #keepsUp: boolean;
 
   constructor(seed: number, size: number, raft: Partial<RaftOptions>, changing: boolean) {
     this.#changing = changing;
     this.random = new SeededRandom(seed);
+    this.#keepsUp = this.random.int(2) === 0;
     const voters = Array.from({ length: size }, (_, i) => BigInt(i + 1));
     this.network = new Network({
       confState: { voters, learners: [] },
       random: this.random.split(),
       raft: {
         electionTicks: 5,
-        maxMessageBytes: 100,
+        maxMessageBytes: changing ? this.pick([100, 300]) : 100,
         maxInflightBytes: 300,
         maxInflightMessages: 3,
         maxApplyBytes: 100,
+        ...this.#drawFeatures(),
         ...raft,
       },
       onApplied: (member) => this.#perEntry.see(member.id, member.applied, member.digest),
@@ -59,6 +67,19 @@ export class Schedule {
     };
   }
 
+  /** As etcd, with direct reads, with offers too, or changing at any moment, as when connections are replaced. */
+  #drawFeatures(): Partial<RaftOptions> {
+    const always = () => true;
+    const mostly = () => this.random.int(4) > 0;
+    return this.pick([
+      {},
+      { directReads: always },
+      { directReads: always, followerCommit: always },
+      { directReads: always, followerCommit: always },
+      { directReads: mostly, followerCommit: mostly },
+    ]);
+  }
+
   pick<T>(items: readonly T[]): T {
     return items[this.random.int(items.length)]!;
   }
@@ -66,6 +87,13 @@ export class Schedule {
   step(): void {
     const { network, random } = this;
     const { inFlight } = network;
+    if (this.#keepsUp) {
+      network.deliver();
+      this.someMember((member) => member.writes.length > 0 && member.write());
+      this.someMember((member) => member.applications.length > 0 && member.apply());
+      // The event below may be a read, or the crash of the only member that knows of a commit.
+      this.noteCommits();
+    }
     const dice = random.int(1000);
     if (dice < 450) {
       if (inFlight.length > 0) network.deliver(random.int(4) > 0 ? 0 : random.int(inFlight.length));
@@ -90,6 +118,7 @@ export class Schedule {
       const leader = running.find(({ node }) => node.status().role === 'leader');
       if (running.length > 0) this.change(leader !== undefined && random.int(5) > 0 ? leader : this.pick(running));
     }
+    if (this.#changing && random.int(400) === 0) this.changeBesideLaggard();
     if (random.int(200) === 0)
       this.someMember(({ node }) => node.transferLeadership(this.pick([...network.members.keys()])));
     if (random.int(200) === 0) this.someMember(({ node }) => node.stepDown());
@@ -120,12 +149,61 @@ export class Schedule {
       action: this.pick(actions),
       node: this.pick(ids),
     }));
-    const transition = this.pick(['auto', 'auto', 'jointImplicit', 'jointExplicit'] as const);
+    this.propose(member, steps, this.pick(['auto', 'auto', 'jointImplicit', 'jointExplicit'] as const));
+  }
+
+  propose(member: Member, steps: MultiChange['steps'], transition: MultiChange['transition']): void {
     try {
       member.node.proposeChange({ kind: 'changeV2', transition, steps, context: new Uint8Array(0) });
     } catch (error) {
       assert(error instanceof RaftError && ['CHANGE_PENDING', 'INVALID_CHANGE'].includes(error.code), `${error}`);
     }
+  }
+
+  /**
+   * Two members miss several changes in a row. One of them crashes while it catches up, and then campaigns among the
+   * members that it believes in. Single random events almost never get that far.
+   */
+  changeBesideLaggard(): void {
+    const { network, random } = this;
+    this.check();
+    const view = this.leader();
+    if (view === undefined) return;
+    const leader = network.member(view.id);
+    const others = this.membersOf(leader).filter((member) => member !== leader);
+    if (others.length === 0) return;
+    const [laggard, neighbour] = [this.pick(others), this.pick(others)];
+    network.heal();
+    for (const member of network.members.values()) if (!member.up) member.restart();
+    // A pending change or a joint configuration would refuse the changes.
+    network.tick(leader.id);
+    if (leader.confState.votersOutgoing !== undefined) this.propose(leader, [], 'auto');
+    network.settle();
+    network.isolate(laggard.id);
+    for (let left = 2 + random.int(2); left > 0; left--) {
+      const node = this.pick([...network.members.keys()].filter((id) => id !== leader.id && id !== laggard.id));
+      const action = leader.confState.voters.includes(node) ? 'remove' : 'addVoter';
+      this.propose(leader, [{ action, node }], 'auto');
+      leader.node.propose([Uint8Array.of(left)]);
+      network.tick(leader.id);
+      this.check();
+      if (random.int(2) === 0) network.isolate(neighbour.id);
+    }
+    network.heal();
+    network.isolate(...(neighbour === laggard ? [] : [neighbour.id]));
+    leader.node.tick();
+    leader.pump();
+    const changesToWrite = () =>
+      laggard.writes.flatMap(({ persist }) => persist?.entries ?? []).filter(isChange).length;
+    for (let rounds = 0; changesToWrite() < 2 && rounds < 20 && network.round(); rounds++) this.check();
+    if (changesToWrite() >= 2) this.counts.missedChanges++;
+    laggard.crash();
+    this.check();
+    laggard.restart();
+    network.heal();
+    network.isolate(laggard.id, neighbour.id);
+    neighbour.node.reportGone(leader.id);
+    laggard.node.campaign();
   }
 
   read(member: Member): void {
@@ -134,11 +212,24 @@ export class Schedule {
     if (member.node.readIndex(context)) this.#asked.set(toLatin1(context), this.#highestCommit);
   }
 
+  noteCommits(): void {
+    for (const { node } of this.network.running) {
+      const { commit, role } = node.status();
+      if (commit > this.#highestCommit && role === 'follower') this.counts.earlyCommits++;
+      this.#highestCommit = Math.max(this.#highestCommit, commit);
+    }
+  }
+
   check(): void {
     const views = this.network.running.map(viewOf);
     for (const invariant of this.#invariants) invariant.check(views);
-    for (const { commit, role, term } of views) {
-      this.#highestCommit = Math.max(this.#highestCommit, commit);
+    this.noteCommits();
+    for (const { id, commit, last, role, term } of views) {
+      const changes = this.network
+        .member(id)
+        .node.entries(commit + 1, last + 1)
+        .filter(isChange);
+      assert(changes.length <= 1, `${id} would campaign in a configuration that is ${changes.length} changes old`);
       if (role === 'leader') this.counts.leaders.add(term);
     }
     for (const { confState } of this.network.running) this.counts.configurations.add(describeConfState(confState));
@@ -156,6 +247,7 @@ export class Schedule {
           index >= committed,
           `a read at ${index} misses what was committed up to ${committed} before it was asked`,
         );
+        assert(index <= this.#highestCommit, `a read waits for ${index}, which may never be committed`);
         this.counts.answeredReads++;
       }
     }
