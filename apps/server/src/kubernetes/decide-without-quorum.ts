@@ -34,7 +34,11 @@ export function decideWithoutLeader({ ordinal, release, seats, pods }: Leaderles
   const ordinals = ordinalsBelow(podCountOf(release)).filter((each) => !pods.has(each));
   if (ordinals.length > 0) return wait({ kind: 'pods missing', ordinals });
   const survivors = [...pods].flatMap(([each, report]) => (report.state === 'running' ? [{ each, ...report }] : []));
-  const [best] = survivors.sort((a, b) => b.commit - a.commit || a.each - b.each);
+  // Another member may have acknowledged entries beyond the commit index. But all pods must make the same choice.
+  const comparesLogs = survivors.every(({ last }) => last !== undefined);
+  const [best] = survivors.sort(
+    (a, b) => b.commit - a.commit || (comparesLogs && b.last! - a.last!) || a.each - b.each,
+  );
   const isChosen = best?.each === ordinal && !survivors.some(({ hasLeader }) => hasLeader);
   return isChosen ? { kind: 'recover' } : wait({ kind: 'no quorum' });
 }

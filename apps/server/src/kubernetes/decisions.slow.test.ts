@@ -172,6 +172,19 @@ it('recovers the member with the latest data', () => {
   expect([3, 4].map((each) => decideWithoutLeader({ ...facts, ordinal: each }).kind)).toEqual(['wait', 'recover']);
 });
 
+it.each([
+  ['the longer log', 9, ['wait', 'recover']],
+  ['the choice of an earlier release, which reports no log', undefined, ['recover', 'wait']],
+])('recovers, of two members with one commit index, %s', (_, last, expected) => {
+  const pods = new Map([EMPTY, EMPTY, EMPTY, { ...running(9), last }, { ...running(9), last: 10 }].entries());
+  const facts = {
+    release: { ...release, replicas: 5, record: { request: 'recover' } },
+    seats: [0, 1, 2, 3, 4].map(seat),
+    pods,
+  };
+  expect([3, 4].map((ordinal) => decideWithoutLeader({ ...facts, ordinal }).kind)).toEqual(expected);
+});
+
 it('goes on unasked if the only other voter was removed, but not if that lost its volume', () => {
   const decide = (other: PodReport): string => {
     const pods = new Map([running(7), { state: 'stale' } as const, other].entries());

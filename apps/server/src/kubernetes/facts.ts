@@ -41,7 +41,14 @@ export interface Seat {
 /** What a pod says about itself. It runs no member if its volume is `empty`, or has only data that is `stale`. */
 export type PodReport =
   | { readonly state: 'empty' | 'stale' }
-  | { readonly state: 'running'; readonly hasLeader: boolean; readonly commit: number; readonly isLeaving: boolean };
+  | {
+      readonly state: 'running';
+      readonly hasLeader: boolean;
+      readonly commit: number;
+      /** The end of its log. Earlier releases do not report it. */
+      readonly last?: number | undefined;
+      readonly isLeaving: boolean;
+    };
 
 /** By ordinal. Pods that do not respond are absent. */
 export type PodReports = ReadonlyMap<number, PodReport>;

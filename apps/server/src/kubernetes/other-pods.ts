@@ -72,11 +72,12 @@ export class OtherPods {
     const request = { method: 'GET', path: POD_PATH, headers: {}, ...limits } as const;
     const { status, body } = await this.#http.call([this.#names.url(ordinal)], request);
     if (status === 404) return OF_EARLIER_CHART;
-    const { pod, state, hasLeader, commit, isLeaving } = JSON.parse(new TextDecoder().decode(body));
+    const { pod, state, hasLeader, commit, last, isLeaving } = JSON.parse(new TextDecoder().decode(body));
     // Another pod may have got the address that the DNS still has for this one.
     if (pod !== this.#names.url(ordinal)) throw new Error('another pod has responded');
     if (state === 'empty' || state === 'stale') return { state };
-    return { state: 'running', hasLeader: hasLeader === true, commit: Number(commit), isLeaving: isLeaving === true };
+    const log = { commit: Number(commit), ...(typeof last === 'number' && { last }) };
+    return { state: 'running', hasLeader: hasLeader === true, ...log, isLeaving: isLeaving === true };
   }
 }
 

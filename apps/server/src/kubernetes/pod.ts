@@ -112,7 +112,8 @@ export class Pod {
 
   #report({ consensus }: RunningMember): PodReport {
     const { hasLeader } = consensus;
-    return { state: 'running', hasLeader, commit: consensus.raft().commit, isLeaving: this.#isLeaving };
+    const { commit, last } = consensus.raft();
+    return { state: 'running', hasLeader, commit, last, isLeaving: this.#isLeaving };
   }
 
   /** Also ends when the member is removed. */
