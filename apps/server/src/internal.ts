@@ -3,6 +3,8 @@
  *
  * @packageDocumentation
  */
+
+export { NO_FEATURES, type RaftFeatures, withFeatures } from '@kontiki/rafthttp';
 export type { ServerOptions } from './config/options.js';
 export { parseCommandLine } from './config/parse.js';
 export type { MemberLimits, MemberPorts, PeerOptions, PeerTransportPort } from './member/dependencies.js';

@@ -1,3 +1,4 @@
+import { NO_FEATURES } from '@kontiki/rafthttp';
 import { MemoryFileSystem } from '@kontiki/std/testing';
 import { OPTIONS, open as openMember, time } from '@kontiki-tools/sim';
 import { expect, it } from 'vitest';
@@ -5,7 +6,14 @@ import type { PeerTransportPort } from '../src/member/dependencies.js';
 import type { LocalMember } from '../src/member/local-member.js';
 
 function transport(stop: () => Promise<void> = async () => {}): PeerTransportPort {
-  return { send() {}, addPeer() {}, removePeer() {}, activeSince: () => undefined, stop };
+  return {
+    send() {},
+    addPeer() {},
+    removePeer() {},
+    activeSince: () => undefined,
+    featuresOf: () => NO_FEATURES,
+    stop,
+  };
 }
 
 function open(disk: MemoryFileSystem, connect: () => PeerTransportPort): Promise<LocalMember> {

@@ -8,6 +8,7 @@ it('identifies this member in every request', () => {
   expect(requestHeaders(identity, ['http://a:1', 'http://b:2'])).toEqual({
     'X-Server-From': 'a1',
     'X-Kontiki-Proposal-Term': '1',
+    'X-Kontiki-Raft-Features': 'direct-reads',
     'X-Server-Version': '3.6.14',
     'X-Min-Cluster-Version': '3.0.0',
     'X-Etcd-Cluster-ID': 'c1',

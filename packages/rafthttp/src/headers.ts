@@ -1,5 +1,6 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import { type HistoryMismatch, hexId, type PeerProfile } from '@kontiki/cluster';
+import { featureHeader } from './features.js';
 import { parseProfile, profileHeaders } from './profile-headers.js';
 
 /** Tells the members of this cluster from those of another one with the same cluster id. */
@@ -20,6 +21,8 @@ export interface LocalPeerInfo {
   readonly serverVersion: string;
   /** The oldest supported version of a peer, for example `3.0.0`. */
   readonly minClusterVersion: string;
+  /** Whether this member asks its leader for offers to commit. Default false. */
+  readonly followerCommit?: boolean | undefined;
 }
 
 /** Reason why a request is rejected. The first two texts are etcd's, because the sender recognizes them. */
@@ -66,6 +69,7 @@ export function requestHeaders(identity: LocalPeerInfo, ownPeerUrls: readonly st
     'X-Etcd-Cluster-ID': hexId(identity.clusterId),
     'X-PeerURLs': ownPeerUrls.join(','),
     ...PROPOSAL_TERM_HEADER,
+    ...featureHeader(identity.followerCommit === true),
     ...profileHeaders(identity.admission?.profile()),
   };
 }

@@ -2,6 +2,7 @@
 export type { OutgoingFiles, PeerEvents, SnapshotFilesPort, SnapshotPort } from './context.js';
 export { createDialer, type Dialer, type DialOptions, peerUrls, plainDialer, requestTarget } from './dial.js';
 export { PeerError } from './errors.js';
+export { NO_FEATURES, type RaftFeatures, withFeatures } from './features.js';
 export type { PeerAdmission, RefusalReason } from './headers.js';
 export type { PeerMetrics } from './metrics.js';
 export { IDENTITY_HEADER } from './profile-headers.js';

@@ -4,6 +4,7 @@ import type { AppendMessage, Message } from '@kontiki/raft';
 import type { PeerContext } from './context.js';
 import { peerUrls, UrlPicker } from './dial.js';
 import type { EndlessResponse } from './endless-response.js';
+import { NO_FEATURES, type RaftFeatures, withFeatures } from './features.js';
 import { hasProposalTermHeader } from './headers.js';
 import { LinkStatus } from './link-status.js';
 import { type Traffic, trafficOf } from './metrics.js';
@@ -48,6 +49,7 @@ export class Peer {
   readonly #snapshots: SnapshotSender;
   readonly #streams: Streams | undefined;
   #keepsProposalTerm = false;
+  #streamFeatures = NO_FEATURES;
   #warnedMs = Number.NEGATIVE_INFINITY;
 
   constructor(id: bigint, urls: readonly string[], status: 'member' | 'unknown', context: PeerContext) {
@@ -76,6 +78,11 @@ export class Peer {
     return this.#keepsProposalTerm;
   }
 
+  /** Those of the message stream. A single request has none, because it may reach another program than the last one. */
+  get features(): RaftFeatures {
+    return this.#streams?.messageWriter.isUp ? this.#streamFeatures : NO_FEATURES;
+  }
+
   /** To be called for each request and stream of the peer, which may have been restarted as another program. */
   onHeaders(headers: IncomingHttpHeaders): void {
     this.#keepsProposalTerm = hasProposalTermHeader(headers);
@@ -87,7 +94,9 @@ export class Peer {
   }
 
   /** Queues a message until {@link flush}. If the queue is full, the message is dropped and raft is notified. */
-  send(message: Message): void {
+  send(original: Message): void {
+    const message = withFeatures(original, this.features);
+    if (message === undefined) return;
     if (message.type === 'snapshot') {
       this.#snapshots.send(message);
       return;
@@ -110,7 +119,8 @@ export class Peer {
   }
 
   /** Sends one of the streams as the response to the peer's request for it. */
-  attach(kind: StreamKind, response: EndlessResponse): void {
+  attach(kind: StreamKind, response: EndlessResponse, features: RaftFeatures): void {
+    if (kind === 'message') this.#streamFeatures = features;
     if (kind === 'msgapp') this.#streams?.appendWriter.attach(response);
     else this.#streams?.messageWriter.attach(response);
     // The peer can reach this member, so the reverse direction probably works, too.

@@ -4,6 +4,7 @@ import { type HttpResponse, NOT_FOUND, textResponse } from '@kontiki/daemon/http
 import type { PeerContext } from './context.js';
 import { type EndlessResponse, endlessResponse } from './endless-response.js';
 import { PeerError } from './errors.js';
+import { parseFeatures, type RaftFeatures } from './features.js';
 import {
   type Mismatch,
   mismatchOf,
@@ -27,7 +28,7 @@ import { FILES_PATH, OFFER_PATH } from './wire/files-offer.js';
 export interface PeerRegistry {
   has(id: bigint): boolean;
   /** Called when a member has requested a stream. */
-  attach(id: bigint, kind: StreamKind, response: EndlessResponse): void;
+  attach(id: bigint, kind: StreamKind, response: EndlessResponse, features: RaftFeatures): void;
   /** Called with the sender of each request, which may be unknown. */
   onSender(sender: SenderInfo): void;
   /** Called with the headers of each accepted request. */
@@ -177,7 +178,8 @@ export class PeerServer {
       return;
     }
     this.#peers.onHeaders(stream.id, request.headers);
-    this.#peers.attach(stream.id, stream.kind, endlessResponse(response, { ...headers, ...PROPOSAL_TERM_HEADER }));
+    const endless = endlessResponse(response, { ...headers, ...PROPOSAL_TERM_HEADER });
+    this.#peers.attach(stream.id, stream.kind, endless, parseFeatures(request.headers));
   }
 
   #checkStreamRequest(

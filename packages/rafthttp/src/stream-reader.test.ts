@@ -98,6 +98,7 @@ it('sockets the stream with the id of this member', () => {
       'X-Etcd-Cluster-ID: c1',
       'X-PeerURLs: http://127.0.0.1:2380',
       'X-Kontiki-Proposal-Term: 1',
+      'X-Kontiki-Raft-Features: direct-reads',
       'X-Raft-To: 2',
       'Connection: close',
       '',

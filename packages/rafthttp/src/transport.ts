@@ -4,6 +4,7 @@ import type { Message, Transport } from '@kontiki/raft';
 import type { Clock, Logger, Random } from '@kontiki/std';
 import type { PeerContext, PeerEvents, RefusalObserver, SnapshotPort } from './context.js';
 import { type Dialer, plainDialer } from './dial.js';
+import { NO_FEATURES, type RaftFeatures } from './features.js';
 import type { LocalPeerInfo, SenderInfo } from './headers.js';
 import { DEFAULT_LIMITS, type PeerLimits } from './limits.js';
 import { type PeerMetrics, SILENT_METRICS } from './metrics.js';
@@ -37,12 +38,12 @@ export class PeerTransport implements Transport {
   #stopped = false;
 
   constructor(options: PeerTransportOptions) {
-    const { memberId, clusterId, admission, serverVersion, minClusterVersion } = options;
+    const { memberId, clusterId, admission, serverVersion, minClusterVersion, followerCommit } = options;
     const whileRunning = (run: () => void): void => {
       if (!this.#stopped) run();
     };
     this.#context = {
-      identity: { memberId, clusterId, admission, serverVersion, minClusterVersion },
+      identity: { memberId, clusterId, admission, serverVersion, minClusterVersion, followerCommit },
       ownPeerUrls: () => options.ownPeerUrls(),
       events: {
         receive: (message) => whileRunning(() => options.receive(message)),
@@ -66,7 +67,7 @@ export class PeerTransport implements Transport {
     };
     this.#server = new PeerServer(this.#context, {
       has: (id) => this.#peers.has(id),
-      attach: (id, kind, response) => this.#peers.get(id)?.attach(kind, response),
+      attach: (id, kind, response, features) => this.#peers.get(id)?.attach(kind, response, features),
       onSender: (sender) => this.#addUnknownPeer(sender),
       onHeaders: (id, headers) => this.#peers.get(id)?.onHeaders(headers),
     });
@@ -88,6 +89,11 @@ export class PeerTransport implements Transport {
 
   keepsProposalTerm(to: bigint): boolean {
     return this.#peers.get(to)?.keepsProposalTerm === true;
+  }
+
+  /** What the current connection to a member carries. */
+  featuresOf(id: bigint): RaftFeatures {
+    return this.#peers.get(id)?.features ?? NO_FEATURES;
   }
 
   /** Opens the streams from and to a member. Updates the URLs if it exists. */

@@ -26,6 +26,8 @@ export function validateSender(
   if (events.isRemoved(message.from)) return 'removed';
   if (message.to !== identity.memberId) return 'mismatch';
   if (message.from === 0n) return 'forged';
-  if (peer !== undefined && message.from !== peer && !FORWARDED_TYPES.has(message.type)) return 'forged';
-  return undefined;
+  if (peer === undefined || message.from === peer) return undefined;
+  // The term of a read confirms the leader, which a member can do only for itself.
+  const isConfirmation = message.type === 'readIndex' && message.term !== 0;
+  return FORWARDED_TYPES.has(message.type) && !isConfirmation ? undefined : 'forged';
 }

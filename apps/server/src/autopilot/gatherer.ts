@@ -12,6 +12,8 @@ export interface AutopilotParts extends Omit<MemberParts, 'autopilot'> {
   readonly logger: (caller: string) => Logger;
   readonly settings: Settings;
   readonly driver: Pick<RaftDriver<unknown>, 'readIndex' | 'stepDown' | 'transferLeadership'>;
+  /** With the gate FollowerCommit, a read index also waits for the disk of a follower. */
+  readonly readsWaitForDisks?: boolean;
   readonly proposer: Proposer;
   readonly disk: Facts['disk'];
   readonly diskWatchdog?: Pick<Facts, 'isOnlyDatabaseHanging'>;
@@ -124,7 +126,6 @@ export class Gatherer {
   }
 
   #office({ term, commit, durable, transferTarget, followers }: RaftStatus, steppedDownAgoMs: number): Office {
-    const { clock, driver } = this.#parts;
     const { electionMs } = this.#parts.settings;
     if (commit >= durable) this.#waiting = undefined;
     else if (this.#waiting?.term !== term || commit >= this.#waiting.index) {
@@ -132,13 +133,20 @@ export class Gatherer {
     }
     const commitWaitMs = this.#nowMs - (this.#waiting?.sinceMs ?? this.#nowMs);
     if (commitWaitMs >= SLOW_COMMIT * electionMs) this.#examineUntilMs = this.#nowMs + EXAMINE_ELECTIONS * electionMs;
-    const isSlow = (startMs = clock.monotonic()): Promise<boolean> =>
-      Promise.allSettled([driver.readIndex()]).then(() => clock.monotonic() - startMs >= SLOW_ROUND_TRIP * electionMs);
+    const isSlow = (): Promise<boolean> => this.#areLinksSlow();
     const areLinksSlow = this.#nowMs < this.#examineUntilMs ? this.#observer.poll('links', isSlow) : undefined;
     const { movedAgoMs } = this.candidates;
     const isHandingOver = transferTarget !== 0n;
     const isSendingSnapshot = followers.some(({ state }) => state === 'snapshot');
     return { commit, commitWaitMs, areLinksSlow, isHandingOver, isSendingSnapshot, steppedDownAgoMs, movedAgoMs };
+  }
+
+  async #areLinksSlow(): Promise<boolean> {
+    const { clock, driver, settings, readsWaitForDisks, clusterTrouble } = this.#parts;
+    const startMs = clock.monotonic();
+    await Promise.allSettled([driver.readIndex()]);
+    if (clock.monotonic() - startMs < SLOW_ROUND_TRIP * settings.electionMs) return false;
+    return !(readsWaitForDisks && (await clusterTrouble.reachesMajority()));
   }
 
   #alarms(): readonly AlarmFacts[] {

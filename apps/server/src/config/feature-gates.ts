@@ -9,7 +9,8 @@ export type FeatureGate =
   | 'LeaseCheckpointPersist'
   | 'SetMemberLocalAddr'
   | 'FastLeaseKeepAlive'
-  | 'PriorityRequest';
+  | 'PriorityRequest'
+  | 'FollowerCommit';
 
 /** Sets all gates of a stage. */
 export type StageGate = 'AllAlpha' | 'AllBeta';
@@ -20,6 +21,8 @@ export interface FeatureGateSpec {
   readonly meaning: string;
   /** Set if both settings have the same effect: why. */
   readonly withoutEffect?: string;
+  /** The gate of its stage does not set it, so that settings written for etcd keep their meaning. */
+  readonly isOnlyByName?: boolean;
 }
 
 export const FEATURE_GATES: ReadonlyMap<FeatureGate, FeatureGateSpec> = new Map<FeatureGate, FeatureGateSpec>([
@@ -97,6 +100,16 @@ export const FEATURE_GATES: ReadonlyMap<FeatureGate, FeatureGateSpec> = new Map<
       meaning: 'under overload, keep accepting lease revocations for longer than other requests',
     },
   ],
+  [
+    'FollowerCommit',
+    {
+      stage: 'ALPHA',
+      defaultValue: false,
+      meaning:
+        'with three voters, a write at a follower takes one round trip; reads wait while no follower can write. AllAlpha does not set it',
+      isOnlyByName: true,
+    },
+  ],
 ]);
 
 /** The parsed `--feature-gates`: `Name=true,Name2=false`. `AllAlpha` and `AllBeta` set all gates of a stage. */
@@ -138,7 +151,8 @@ export function resolveFeatureGates(
   const wanted = new Map<FeatureGate | StageGate, boolean>();
   for (const gate of STAGE_GATES.keys()) wanted.set(gate as StageGate, settings.get(gate) ?? false);
   for (const [gate, spec] of FEATURE_GATES) {
-    wanted.set(gate, settings.get(gate) ?? settings.get(stageGateOf(spec)) ?? spec.defaultValue);
+    const ofStage = spec.isOnlyByName ? undefined : settings.get(stageGateOf(spec));
+    wanted.set(gate, settings.get(gate) ?? ofStage ?? spec.defaultValue);
   }
   if (wanted.get('LeaseCheckpointPersist') === true && wanted.get('LeaseCheckpoint') !== true) {
     return { problem: 'enabling feature gate LeaseCheckpointPersist requires enabling feature gate LeaseCheckpoint' };

@@ -117,6 +117,7 @@ describe('defaults', () => {
         ['SetMemberLocalAddr', false],
         ['FastLeaseKeepAlive', true],
         ['PriorityRequest', false],
+        ['FollowerCommit', false],
       ]),
     });
     expect(warnings([])).toEqual([]);

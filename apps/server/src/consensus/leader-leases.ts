@@ -14,11 +14,20 @@ export interface LeaseTimes {
   readonly grantedSeconds: number;
 }
 
+/** The follower that forwards a batch, and its term after the last renewal has joined. */
+export interface BatchSender {
+  readonly id: bigint;
+  readonly term: number;
+}
+
 /** Lease requests to another member. */
 export interface RemoteLeases {
   /** @returns the TTL; 0 if the lease does not exist */
   renew(leader: Member, id: bigint, timeoutMs: number, signal?: AbortSignal): Promise<number>;
-  /** @returns undefined if the leader takes no batches, as etcd does not */
+  /**
+   * @param ids  complete: no lease joins after the call
+   * @returns undefined if the leader takes no batches, as etcd does not
+   */
   renewBatch(
     leader: Member,
     ids: readonly bigint[],

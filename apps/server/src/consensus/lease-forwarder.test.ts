@@ -62,6 +62,7 @@ beforeEach(() => {
     lessor,
     auth: { enabled: false, revision: 1 },
     isCurrent: () => alone,
+    isCurrentFor: ({ term }) => term === leadership.term,
     readBarrier,
     remote,
   });
@@ -291,4 +292,17 @@ describe('the remaining time of a lease', () => {
     barriers[1]!.resolve();
     expect(await second).toBeUndefined();
   });
+});
+
+it("takes a follower's term as the confirmation of its own batch only", async () => {
+  // The batch was delayed while the followers elected a successor, which is why no heartbeat gets a reply.
+  const before = renewals.renew(LEASE);
+  const forwardedBatch = renewals.renewBatchAsLeader([LEASE], undefined, { id: OTHER, term: 2 });
+  const after = renewals.renew(LEASE);
+  expect(await forwardedBatch).toEqual([10]);
+  await clock.advance(10);
+  depose();
+  await clock.advance(100);
+  expect(await Promise.all([before, after])).toEqual([10, 10]);
+  expect(forwarded).toEqual([LEASE, LEASE]);
 });

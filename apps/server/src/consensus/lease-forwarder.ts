@@ -1,7 +1,13 @@
 import { LeaseError, type LeaseTable, type Lessor } from '@kontiki/lease';
 import { ServerError } from '../errors.js';
 import { asLeader, callLeader, type LeaderCallOptions, untilLeaderChanges } from './call-leader.js';
-import { LeaderLeases, type LeaseTimes, type RemoteLeases, type RenewedBatch } from './leader-leases.js';
+import {
+  type BatchSender,
+  LeaderLeases,
+  type LeaseTimes,
+  type RemoteLeases,
+  type RenewedBatch,
+} from './leader-leases.js';
 
 /** TTL in the response to a keepalive of a lease that does not exist. */
 export const LEASE_NOT_FOUND_TTL = 0;
@@ -27,6 +33,8 @@ export interface LeaseForwarderOptions extends LeaderCallOptions {
   readonly remote: RemoteLeases;
   /** Whether this member leads, has applied all committed entries, and is the only voter. */
   isCurrent(): boolean;
+  /** Whether this member leads in the sender's term, is a quorum with it, and has applied all acknowledged entries. */
+  isCurrentFor(sender: BatchSender): boolean;
   /**
    * Resolves when a quorum has confirmed the leader after this call, and all entries committed before it are applied on
    * this member.
@@ -43,7 +51,8 @@ export interface LeaseForwarderOptions extends LeaderCallOptions {
  * that began after t. It proves that a quorum was in this leader's term after t. A later leader needs a vote of that
  * quorum, so it was elected after t and counts full TTLs from then on. Therefore {@link Lessor} can promise that no
  * lease expires before t + TTL. Renewals of one event-loop iteration share the round; a leader that is the only voter
- * needs none.
+ * needs none. Nor does the batch of a follower that is a quorum with the leader: its term is the same proof, with t as
+ * the time at which the follower sent it. That proof holds for no other renewal.
  */
 export class LeaseForwarder {
   readonly #options: LeaseForwarderOptions;
@@ -152,13 +161,18 @@ export class LeaseForwarder {
   }
 
   /** Handles a batch that another member may have forwarded. @throws LeaderUnavailableError, ServerError */
-  renewBatchAsLeader(ids: readonly bigint[], authRevision?: number): Promise<RenewedBatch> {
+  renewBatchAsLeader(ids: readonly bigint[], authRevision?: number, sender?: BatchSender): Promise<RenewedBatch> {
+    const { lessor, isCurrentFor } = this.#options;
     const checkAuth = (): void => {
       if (authRevision !== undefined && authRevision !== this.authRevision) throw new ServerError('AuthOldRevision');
     };
     return this.#whileLeading(async () => {
       checkAuth();
-      const renewed = await this.#options.lessor.renewAll(ids);
+      if (sender !== undefined && isCurrentFor(sender)) {
+        const ttls = ids.map((id) => lessor.renewNow(id));
+        if (!ttls.includes(undefined)) return ttls;
+      }
+      const renewed = await lessor.renewAll(ids);
       // Only now has this member applied all that was committed before the request.
       checkAuth();
       return renewed;

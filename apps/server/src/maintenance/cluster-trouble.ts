@@ -49,6 +49,13 @@ export class ClusterTrouble {
     return ids.filter((_, i) => !areHealthy[i]);
   }
 
+  /** Whether a majority of the voters responds within an eighth of an election timeout, with or without trouble. */
+  async reachesMajority(): Promise<boolean> {
+    const { membership, electionMs } = this.#options;
+    const reports = await Promise.all(membership.voters().map(({ id }) => this.of(id, electionMs / 8)));
+    return reports.filter((kinds) => kinds !== undefined).length > reports.length / 2;
+  }
+
   /** Whether a majority of the voters reports no trouble within an eighth of an election timeout, apart from one. */
   async reachesMajorityWithout(excluded: bigint): Promise<boolean> {
     const { membership, electionMs } = this.#options;

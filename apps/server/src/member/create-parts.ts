@@ -217,10 +217,15 @@ function createProcedures(
       lessor,
       auth: tables.auth,
       isCurrent: () => driver.canReadLocally,
+      isCurrentFor: ({ id, term }) => driver.canReadFor(id, term),
       readBarrier,
       remote: {
         renew: (leader, id, ms, signal) => remote.renewLease(leader.peerUrls, id, ms, signal),
-        renewBatch: (leader, ids, ms, authRevision) => remote.renewLeases(leader.peerUrls, ids, ms, authRevision),
+        renewBatch(leader, ids, ms, authRevision) {
+          const { directReads } = transport.featuresOf(leader.id);
+          const sender = directReads ? { id: storage.memberId, term: leadership.term } : undefined;
+          return remote.renewLeases(leader.peerUrls, ids, ms, authRevision, sender);
+        },
         async timeToLive(leader, id, ms) {
           const lease = await remote.leaseTimeToLive(leader.peerUrls, { id, keys: false }, ms);
           return lease && { ttlSeconds: lease.TTL, grantedSeconds: lease.grantedTTL };

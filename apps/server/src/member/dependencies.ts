@@ -7,13 +7,14 @@ import type { MvccMetrics, MvccOptions } from '@kontiki/mvcc';
 import type { CanReplay, FileBackendOptions, ReadView } from '@kontiki/mvcc/files';
 import type { rpc } from '@kontiki/proto';
 import type { RaftOptions, Scheduler, Transport } from '@kontiki/raft';
-import type { PeerAdmission, PeerEvents } from '@kontiki/rafthttp';
+import type { PeerAdmission, PeerEvents, RaftFeatures } from '@kontiki/rafthttp';
 import type { Request } from '@kontiki/rules';
 import type { Clock, Counter, FileSystem, Logger, Random } from '@kontiki/std';
 import type { WalOptions } from '@kontiki/wal';
 import type { FastPathOperation } from '../apply/put-fast-path.js';
 import type { Outcome } from '../apply/state-machine.js';
 import type { Patience } from '../autopilot/facts.js';
+import type { BatchSender } from '../consensus/leader-leases.js';
 import type { ReadBarrierMetrics } from '../consensus/read-barrier.js';
 import type { PeerHash } from '../maintenance/data-comparer.js';
 import type { Links } from '../membership/membership-changes.js';
@@ -120,12 +121,16 @@ export interface MemberDependencies extends Omit<MemberPorts, 'nextIteration'> {
 export interface PeerOptions extends PeerEvents {
   readonly memberId: bigint;
   readonly clusterId: bigint;
+  /** Whether this member asks its leader for offers to commit. */
+  readonly followerCommit: boolean;
   readonly admission: PeerAdmission & { readonly identity: string | undefined };
   ownPeerUrls(): readonly string[];
   readonly snapshots: MemberSnapshots;
 }
 
 export interface PeerTransportPort extends Transport, PeerLinks, Links {
+  /** What the current connection to a member carries. */
+  featuresOf(id: bigint): RaftFeatures;
   stop(): Promise<void>;
 }
 
@@ -152,6 +157,7 @@ export interface PeerClientPort {
     ids: readonly bigint[],
     timeoutMs: number,
     authRevision?: number,
+    sender?: BatchSender,
   ): Promise<readonly (number | undefined)[] | undefined>;
   leaseTimeToLive(
     peerUrls: readonly string[],

@@ -30,7 +30,8 @@ export function startAutopilot({ options, dependencies, onStop }: StartContext, 
   const measuring = clock.every(1000, () => void disk.check());
   waitingFiles?.onFull(() => void disk.check());
   onStop(async () => measuring.cancel());
-  const autopilot = new Autopilot({ ...dependencies, ...parts, disk, settings }, heartbeatMs);
+  const readsWaitForDisks = options.featureGates.get('FollowerCommit') === true;
+  const autopilot = new Autopilot({ ...dependencies, ...parts, disk, settings, readsWaitForDisks }, heartbeatMs);
   onStop(async () => autopilot.stop());
   return autopilot;
 }

@@ -98,11 +98,13 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
       transport.addPeer(id, peerUrls);
     },
   });
+  const followerCommit = options.featureGates.get('FollowerCommit') === true;
   // Raft sends through the transport, so the transport comes first. It has no peers, and so nothing to report, until
   // the driver exists.
   const transport = dependencies.connect({
     memberId,
     clusterId,
+    followerCommit,
     admission: peerGuard,
     ownPeerUrls: () => membership.member(memberId)?.peerUrls ?? options.advertise.peerUrls,
     receive: (message) => {
@@ -152,6 +154,8 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
       electionTicks: Math.round(electionMs / heartbeatMs),
       heartbeatTicks: 1,
       preVote,
+      directReads: (leader) => transport.featuresOf(leader).directReads,
+      followerCommit: (follower) => followerCommit && transport.featuresOf(follower).followerCommit,
       // A member that was left out of the restore has the same id, and must not have entries of the same index and term.
       minTerm: restoredIndex === undefined ? undefined : Math.max(1, Math.floor(clock.now() / 1000)),
     },

@@ -2,11 +2,12 @@ import { hexId, type IdentityReport, type Removal } from '@kontiki/cluster';
 import { lease, rpc } from '@kontiki/proto';
 import { IDENTITY_HEADER } from '@kontiki/rafthttp';
 import type { Logger } from '@kontiki/std';
+import type { BatchSender } from '../consensus/leader-leases.js';
 import { type Condition, ServerError } from '../errors.js';
 import type { RejoinReadiness } from '../membership/rebuilds.js';
 import { CORRUPT_PATH } from './corruption-report.js';
 import { IDENTITY_PATH, parseIdentityReport } from './identity.js';
-import { decodeTtls, encodeIds, LEASE_BATCH_PATH, STALE_AUTH_STATUS } from './lease-batch.js';
+import { decodeTtls, encodeIds, leaseBatchTarget, STALE_AUTH_STATUS } from './lease-batch.js';
 import { MAJORITY_PATH } from './majority.js';
 import type { PeerHttpPort, PeerHttpRequest, PeerHttpResponse } from './peer-http-client.js';
 import { PeerRequestError } from './peer-request-error.js';
@@ -198,8 +199,9 @@ export class PeerClient {
     ids: readonly bigint[],
     timeoutMs: number,
     authRevision?: number,
+    sender?: BatchSender,
   ): Promise<readonly (number | undefined)[] | undefined> {
-    const path = authRevision === undefined ? LEASE_BATCH_PATH : `${LEASE_BATCH_PATH}?auth=${authRevision}`;
+    const path = leaseBatchTarget(authRevision, sender);
     const response = await this.#post(peerUrls, path, encodeIds(ids), { timeoutMs, repeatable: true });
     if (response.status === STALE_AUTH_STATUS) this.#checkStatus(response, 'AuthOldRevision');
     if (response.status >= 300 && response.status < 500) return undefined;

@@ -68,7 +68,7 @@ export function peerApiRoutes(
         revision: () => consensus.revision(),
       }),
     ],
-    [LEASE_BATCH_PATH, leaseBatchHandler((ids, authRevision) => member.renewals.renewBatchAsLeader(ids, authRevision))],
+    [LEASE_BATCH_PATH, leaseBatchHandler((...batch) => member.renewals.renewBatchAsLeader(...batch))],
     ...rebuildHandlers({ clusterId, membership, rejoinReadiness: member.rejoinReadiness }),
     ...leaseHandlers({
       renew: (id, signal) => member.renewals.renewAsLeader(id, signal),

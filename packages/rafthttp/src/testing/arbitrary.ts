@@ -62,5 +62,8 @@ export const message: fc.Arbitrary<Message> = fc.oneof(
   of('transferLeader', {}),
   of('timeoutNow', {}),
   of('readIndex', { ...zero, context: bytes }),
+  of('readIndex', { context: bytes }),
+  of('heartbeat', { commit: count, context: bytes, offer: count }),
+  of('readIndexReply', { index: count, context: bytes, isOffer: fc.constant(true as const) }),
   of('readIndexReply', { index: count, context: bytes }),
 );

@@ -9,6 +9,12 @@ const TYPES = raft.MessageType;
  * and etcd ignore a message of an unknown type.
  */
 const PROPOSAL_IN_TERM = 1002 as raft.MessageType;
+/** A MsgReadIndex with its sender's term. This and the next two are sent only to a peer that asks for them. */
+const READ_IN_TERM = 1003 as raft.MessageType;
+/** A MsgHeartbeat with an offer in `index`. */
+const OFFER = 1004 as raft.MessageType;
+/** A MsgReadIndexResp whose index is only offered. */
+const OFFERED_READ_INDEX = 1005 as raft.MessageType;
 /** Indexed by the value of raftpb.EntryType. */
 const ENTRY_KINDS: readonly EntryKind[] = ['normal', 'change', 'changeV2'];
 const usualEntry = new EntryView();
@@ -89,8 +95,16 @@ function toWire(message: Message): raft.Message {
       return { ...envelope, type: TYPES.MsgPreVoteResp, reject: message.reject };
     case 'snapshot':
       return { ...envelope, type: TYPES.MsgSnap, snapshot: snapshotToWire(message.snapshot) };
-    case 'heartbeat':
-      return { ...envelope, type: TYPES.MsgHeartbeat, commit: message.commit, context: message.context };
+    case 'heartbeat': {
+      const { commit, context, offer } = message;
+      return {
+        ...envelope,
+        type: offer === undefined ? TYPES.MsgHeartbeat : OFFER,
+        commit,
+        context,
+        index: offer ?? 0,
+      };
+    }
     case 'heartbeatReply':
       return { ...envelope, type: TYPES.MsgHeartbeatResp, context: message.context };
     case 'transferLeader':
@@ -98,11 +112,15 @@ function toWire(message: Message): raft.Message {
     case 'timeoutNow':
       return { ...envelope, type: TYPES.MsgTimeoutNow };
     case 'readIndex':
-      return { ...envelope, type: TYPES.MsgReadIndex, entries: [entryWithContext(message.context)] };
+      return {
+        ...envelope,
+        type: term === 0 ? TYPES.MsgReadIndex : READ_IN_TERM,
+        entries: [entryWithContext(message.context)],
+      };
     case 'readIndexReply':
       return {
         ...envelope,
-        type: TYPES.MsgReadIndexResp,
+        type: message.isOffer ? OFFERED_READ_INDEX : TYPES.MsgReadIndexResp,
         index: message.index,
         entries: [entryWithContext(message.context)],
       };
@@ -164,6 +182,12 @@ function variantOf(wire: raft.Message): Message | undefined {
       return { type: 'readIndex', from, to, term: 0, context: contextOf(wire) };
     case TYPES.MsgReadIndexResp:
       return { type: 'readIndexReply', from, to, term, index, context: contextOf(wire) };
+    case READ_IN_TERM:
+      return { type: 'readIndex', from, to, term, context: contextOf(wire) };
+    case OFFER:
+      return { type: 'heartbeat', from, to, term, commit: wire.commit, context: wire.context, offer: index };
+    case OFFERED_READ_INDEX:
+      return { type: 'readIndexReply', from, to, term, index, context: contextOf(wire), isOffer: true };
     default:
       return undefined;
   }

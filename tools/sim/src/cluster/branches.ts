@@ -53,4 +53,7 @@ export const OBSERVED_BRANCHES: readonly string[] = [
   'memory critical',
   'memory exhausted',
   'standby beside even voters',
+  'read with a term',
+  'offer',
+  'offered read index',
 ];

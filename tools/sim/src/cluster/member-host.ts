@@ -1,5 +1,6 @@
 import { ClusterBootstrapError } from '@kontiki/cluster';
 import { MemberRemovedError } from '@kontiki/datadir';
+import { chance } from '@kontiki/sim';
 import { assert } from '@kontiki/std';
 import { type LocalMember, parseCommandLine, type ServerOptions } from 'kontiki/internal';
 import type { ClusterChecks } from '../checks/cluster-checks.js';
@@ -93,7 +94,7 @@ export class MemberHost {
       if (id !== this.damagedId) [this.damagedId, this.hasCrashed] = [undefined, false];
     });
     try {
-      await running.run(this.#options(), this.#settings, checks, this.adaptPorts);
+      await running.run(this.#withDrawnGate(this.#options(), process), this.#settings, checks, this.adaptPorts);
     } catch (error) {
       if (process.life.alive) this.exit = error;
       // A script decides for itself whether the refusal of a start is right.
@@ -109,6 +110,13 @@ export class MemberHost {
       host.end('kill', error.rejoins ? 'joins again' : 'removed');
       host.start();
     }
+  }
+
+  #withDrawnGate(options: ServerOptions, { random }: Process): ServerOptions {
+    const { followerCommitPerMille: perMille } = this.#settings;
+    if (perMille === undefined) return options;
+    this.host.world.count(`gate FollowerCommit in ${perMille / 10} % of the processes`);
+    return { ...options, featureGates: new Map(options.featureGates).set('FollowerCommit', chance(random, perMille)) };
   }
 
   #options(): ServerOptions {

@@ -2,7 +2,13 @@ import type { PeerProfile } from '@kontiki/cluster';
 import type { Message, SnapshotMessage } from '@kontiki/raft';
 import { chance } from '@kontiki/sim';
 import { backoffMs, pause, type Timer } from '@kontiki/std';
-import type { PeerOptions, PeerTransportPort } from 'kontiki/internal';
+import {
+  NO_FEATURES,
+  type PeerOptions,
+  type PeerTransportPort,
+  type RaftFeatures,
+  withFeatures,
+} from 'kontiki/internal';
 import type { Process } from '../world/host.js';
 import { Socket } from '../world/socket.js';
 import { receiveTransfer, sendTransfer } from '../world/transfer.js';
@@ -19,6 +25,7 @@ export interface RaftHello {
   readonly profile: PeerProfile;
   readonly urls: readonly string[];
   readonly keepsProposalTerm?: boolean;
+  readonly features?: RaftFeatures;
   readonly offer?: Parameters<Files['accept']>[0];
   readonly snapshot?: SnapshotMessage;
   /** The snapshot is not in etcd's format. */
@@ -65,7 +72,7 @@ export class PeerTransport implements PeerTransportPort {
   readonly #keepsTerm = new Map<bigint, boolean>();
   /**
    * Undefined in a process that stands for etcd or an earlier release. It has only etcd's format of snapshots, forwards
-   * proposals without a term, and ignores those with one. Each start decides anew.
+   * proposals without a term, ignores those with one, and has no raft features. Each start decides anew.
    */
   readonly #files: Files | undefined;
 
@@ -79,7 +86,9 @@ export class PeerTransport implements PeerTransportPort {
 
   send(messages: readonly Message[]): void {
     if (this.#stopping.signal.aborted || !this.#process.life.alive) return;
-    for (const message of messages) {
+    for (const original of messages) {
+      const message = withFeatures(original, this.featuresOf(original.to));
+      if (message === undefined) continue;
       this.#onSend(message);
       const peer = this.#peers.get(message.to);
       const link = this.#accepted.get(message.to) ?? (peer?.isAccepted === true ? peer.dialled : undefined);
@@ -91,6 +100,11 @@ export class PeerTransport implements PeerTransportPort {
 
   keepsProposalTerm(to: bigint): boolean {
     return this.#files !== undefined && this.#keepsTerm.get(to) === true;
+  }
+
+  featuresOf(id: bigint): RaftFeatures {
+    const hello = this.#accepted.get(id)?.hello as RaftHello | undefined;
+    return (this.#files && hello?.features) ?? NO_FEATURES;
   }
 
   addPeer(id: bigint, [url = '']: readonly string[]): void {
@@ -162,7 +176,8 @@ export class PeerTransport implements PeerTransportPort {
   #dial(id: bigint, peer: Peer, wasUp: boolean): void {
     if (peer.dialled !== undefined || this.#stopping.signal.aborted) return;
     const keepsProposalTerm = this.#files !== undefined;
-    const hello: RaftHello = { purpose: 'messages', ...this.#helloTo(id), keepsProposalTerm };
+    const features = this.#files ? { directReads: true, followerCommit: this.#options.followerCommit } : NO_FEATURES;
+    const hello: RaftHello = { purpose: 'messages', ...this.#helloTo(id), keepsProposalTerm, features };
     const link: Link = Socket.connect(this.#process, peer.url, { ...LIMITS, hello });
     peer.retry?.cancel();
     peer.dialled = link;
@@ -194,6 +209,10 @@ export class PeerTransport implements PeerTransportPort {
   }
 
   #receive(message: Message): void {
+    const { world } = this.#process.host;
+    if (message.type === 'readIndex' && message.term !== 0) world.count('branch read with a term');
+    if (message.type === 'heartbeat' && message.offer !== undefined) world.count('branch offer');
+    if (message.type === 'readIndexReply' && message.isOffer) world.count('branch offered read index');
     if (message.type === 'propose' && message.term !== 0 && this.#files === undefined) return;
     if (!this.#options.isRemoved(message.from)) this.#options.receive(message);
   }

@@ -19,6 +19,8 @@ export interface Settings {
   readonly hasLearner: boolean;
   /** `--leader-priority` of m1, m2, …; later members have no such flag. */
   readonly priorities: readonly number[];
+  /** The chance, in thousandths, that a process starts with the gate FollowerCommit. Default: its flags decide. */
+  readonly followerCommitPerMille?: number;
 }
 
 const MIB = 2 ** 20;
@@ -74,6 +76,7 @@ export function drawSettings(random: Random): Settings {
   return {
     ...settings,
     priorities,
+    followerCommitPerMille: one(0, 700, 1000),
     limits: { ...limits, patience, responses, unwrittenCopyBytes, catchUp, mvcc: { ...limits.mvcc, watch } },
   };
 }

@@ -134,6 +134,7 @@ export class NodeHost {
     const node = await startRaftNode({
       ...options,
       ...{ id, directory: DIRECTORY, timeoutMs: CALL_TIMEOUT_MS, logger: loggerOf(process, new Map()) },
+      raft: { directReads: () => true },
       join: peers === undefined,
       peers: { ...peers, [String(id)]: addressOf(host.name) },
       stateMachine: listStateMachine(this.kind, {
