@@ -13,6 +13,8 @@ export interface BenchTarget {
   readonly node?: string;
   /** The `--grpc-engine` of Kontiki; default: the built-in one. */
   readonly grpcEngine?: 'grpc-js';
+  /** The `--feature-gates` of Kontiki. */
+  readonly featureGates?: string | undefined;
   /** The NODE_OPTIONS of Kontiki. */
   readonly nodeOptions?: string;
 }

@@ -31,6 +31,8 @@ export interface Arguments {
   readonly turns?: number;
   /** Whether Kontiki also runs on grpc-js. */
   readonly grpcJs?: boolean;
+  /** Gates with which Kontiki also runs. */
+  readonly featureGates?: string;
   /** The NODE_OPTIONS of Kontiki. */
   readonly node?: string;
   /** Versions or paths, beside the Node of the image. */
@@ -137,6 +139,14 @@ function command(): Command {
     )
     .addOption(
       new Option('--grpc-js', 'run Kontiki with --grpc-engine=grpc-js as well').conflicts([
+        'save',
+        'profile',
+        'clients',
+        'steps',
+      ]),
+    )
+    .addOption(
+      new Option('--feature-gates <gates>', 'run Kontiki with these as well, such as FollowerCommit=true').conflicts([
         'save',
         'profile',
         'clients',

@@ -15,6 +15,7 @@ import { restarts } from './loads/restarts.js';
 import { saturatingLoad } from './loads/saturating-load.js';
 import { snapshots } from './loads/snapshots.js';
 import { watch } from './loads/streams.js';
+import { acrossZones, trafficAcrossZones } from './loads/zones.js';
 import { get, getOne, list, page, put, putFew, putOne, type RequestLoad, serializableGet } from './requests.js';
 
 /** All loads. */
@@ -27,6 +28,9 @@ export const loads: readonly Load[] = [
   failOver,
   restarts,
   farLeader,
+  ...[2, 10, 40].map((roundTripMs) => acrossZones(roundTripMs, 3)),
+  acrossZones(10, 5),
+  ...KUBERNETES_CLUSTERS.filter(({ members }) => members === 3).map(trafficAcrossZones),
   saturatingLoad(put),
   withH2load(put),
   h2loadLoad(putOne),

@@ -159,7 +159,7 @@ async function compareAll(loads: readonly Load[], options: Arguments, conditions
 }
 
 function contestantsOf(
-  { servers, etcd, baseline, grpcJs, nodeVersion = [] }: Arguments,
+  { servers, etcd, baseline, grpcJs, featureGates, nodeVersion = [] }: Arguments,
   kontiki: BenchTarget,
 ): BenchTarget[] {
   return servers.flatMap((kind): BenchTarget[] => {
@@ -174,6 +174,7 @@ function contestantsOf(
         ? [target]
         : [target, { ...target, name: baselineOf(target.name), kontiki: resolve(baseline) }],
     );
+    if (featureGates !== undefined) targets.push({ ...kontiki, name: 'kontiki, gates', featureGates });
     return grpcJs === true ? [...targets, { ...kontiki, name: 'kontiki, grpc-js', grpcEngine: 'grpc-js' }] : targets;
   });
 }

@@ -63,13 +63,13 @@ export class BenchServer {
 
   /** Starts it and waits until it serves. */
   static async start({ contestant, setup = {}, env }: BenchServerOptions): Promise<BenchServer> {
-    const { kind, etcd, kontiki, node, nodeOptions, grpcEngine } = contestant;
+    const { kind, etcd, kontiki, node, nodeOptions, grpcEngine, featureGates } = contestant;
     const options: ServerOptions = {
       kind,
       ...(etcd === undefined ? {} : { etcd }),
       ...(kontiki === undefined ? {} : { kontiki }),
       ...(node === undefined ? {} : { node }),
-      flags: ['--log-level=warn', ...(setup.flags ?? [])],
+      flags: ['--log-level=warn', ...(featureGates ? [`--feature-gates=${featureGates}`] : []), ...(setup.flags ?? [])],
       env: {
         ...env,
         KONTIKI_GRPC_ENGINE: grpcEngine,

@@ -22,6 +22,8 @@ export interface SiteOptions {
   readonly members?: number;
   /** Each member has such a volume, and is a round trip away from the others. Default: the temporary directory. */
   readonly volume?: NetworkVolume;
+  /** Between any two members. Default: {@link ROUND_TRIP_MS} with volumes, and no delay without. */
+  readonly roundTripMs?: number;
   /** Of all calls. Only for Kontiki. */
   readonly hasAuditLog?: boolean;
 }
@@ -50,14 +52,15 @@ export class Site {
   }
 
   /** Starts a new cluster, and waits until every member serves. */
-  async bootstrap(options: ServerOptions, { members = 1, volume, hasAuditLog }: SiteOptions): Promise<void> {
+  async bootstrap(options: ServerOptions, site: SiteOptions): Promise<void> {
+    const { members = 1, volume, hasAuditLog, roundTripMs = volume && ROUND_TRIP_MS } = site;
     this.#volume = volume;
     this.#options = options;
     const peers: string[] = [];
     for (let i = 0; i < members; i++) {
       const [name, directory] = [`m${i + 1}`, join(this.#directory, `m${i + 1}`)];
       const [clientPort, peerPort, httpPort] = (await freePorts(3)) as [number, number, number];
-      if (volume !== undefined) this.#links.push(await openDelayedLink(peerPort, ROUND_TRIP_MS));
+      if (roundTripMs !== undefined) this.#links.push(await openDelayedLink(peerPort, roundTripMs));
       this.dialedPorts.push(this.#links[i]?.port ?? peerPort);
       const advertisedPeerUrl = `${options.peerTls ? 'https' : 'http'}://127.0.0.1:${this.dialedPorts[i]}`;
       peers.push(`${name}=${advertisedPeerUrl}`);

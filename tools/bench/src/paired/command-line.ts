@@ -14,6 +14,8 @@ export interface PairedArguments {
   readonly seconds: number;
   /** Whether this build, and not the baseline, has quotas. */
   readonly quotas?: boolean;
+  /** Of this build, and not of the baseline. */
+  readonly featureGates?: string;
   readonly nodeVersion: string;
 }
 
@@ -27,6 +29,7 @@ export function parsePairedArguments(args: readonly string[]): PairedArguments {
     .option('--runs <n>', 'runs of each load, each with new servers', integerArgument(1), 4)
     .option('--seconds <n>', 'duration of each run', positive, 15)
     .option('--quotas', 'give this build 1,000 quotas that cover the keys, to show their cost')
+    .option('--feature-gates <gates>', 'give this build these gates, to show their cost')
     .option('--node-version <version>', 'a version from npm, or a path', imageNodeVersion())
     .parse(args, { from: 'user' })
     .opts<PairedArguments>();

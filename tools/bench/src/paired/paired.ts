@@ -27,14 +27,17 @@ interface Conditions {
 
 /** Runs `bench paired`, and prints its report. @returns the exit code */
 export async function paired(args: readonly string[]): Promise<number> {
-  const { only, baseline, runs, seconds, quotas = false, nodeVersion } = parsePairedArguments(args);
+  const { only, baseline, runs, seconds, quotas = false, featureGates, nodeVersion } = parsePairedArguments(args);
   const lacks = missing(['kontiki'], undefined);
   for (const lack of lacks) console.error(`bench needs ${lack}`);
   if (lacks.length > 0) return EXIT_MISSING;
 
   const node = nodeBinary(nodeVersion);
   const current: BenchTarget = { name: 'current', kind: 'kontiki', node: node.path };
-  const targets = [current, { ...current, name: 'baseline', ...(baseline && { kontiki: baseline }) }];
+  const targets = [
+    { ...current, featureGates },
+    { ...current, name: 'baseline', ...(baseline && { kontiki: baseline }) },
+  ];
   // A warm-up by duration gives the builds different histories, so it is left to the first rounds.
   const shape = { connections: 100, streams: 10, seconds: 2, warmUpSeconds: 0.1, steadySeconds: 0, keys: 0, kills: 0 };
   const conditions = { seconds, quotas, shape, scratch: openScratch(), cores: twoCores() };
@@ -46,7 +49,7 @@ export async function paired(args: readonly string[]): Promise<number> {
       results.get(load.name)!.push({ current: micros.get('current')!, baseline: micros.get('baseline')! });
     }
   }
-  const same = quotas ? 'this build without quotas' : 'this build, so the ratios show the noise';
+  const same = quotas || featureGates ? 'this build with default settings' : 'this build, so the ratios show the noise';
   console.log(`Node ${node.version}; the baseline is ${baseline ?? same}.`);
   console.log(`Medians of ${runs} runs, with their range.\n\n${pairedText(results)}`);
   return 0;

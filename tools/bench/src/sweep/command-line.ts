@@ -18,6 +18,8 @@ export interface SweepArguments {
   readonly baseline?: string;
   /** The NODE_OPTIONS of Kontiki. */
   readonly node?: string;
+  /** Of this build, and not of the baseline. */
+  readonly featureGates?: string;
   readonly nodeVersion: string;
 }
 
@@ -34,6 +36,7 @@ export function parseSweepArguments(args: readonly string[]): SweepArguments {
     .option('--etcd <path>', 'the path of etcd')
     .option('--no-etcd', 'do not run etcd')
     .option('--baseline <path>', 'also run another built checkout of Kontiki, or its main.js', builtServer)
+    .option('--feature-gates <gates>', 'for this build, such as FollowerCommit=true')
     .option('--node <options>', 'NODE_OPTIONS for Kontiki')
     .option('--node-version <version>', 'the Node of Kontiki: a version from npm, or a path', imageNodeVersion())
     .parse(args, { from: 'user' })

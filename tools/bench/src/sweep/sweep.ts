@@ -48,9 +48,9 @@ function select(all: readonly string[], only: readonly string[] = all): string[]
   return all.filter((name) => only.includes(name));
 }
 
-function targetsOf({ etcd, baseline, node: nodeOptions }: SweepArguments, node: string): BenchTarget[] {
+function targetsOf({ etcd, baseline, featureGates, node: nodeOptions }: SweepArguments, node: string): BenchTarget[] {
   const kontiki: BenchTarget = { name: 'kontiki', kind: 'kontiki', node, ...(nodeOptions && { nodeOptions }) };
-  const targets = [kontiki];
+  const targets: BenchTarget[] = [{ ...kontiki, featureGates }];
   if (etcd !== false) targets.push({ name: 'etcd', kind: 'etcd', ...(etcd && { etcd }) });
   if (baseline !== undefined) targets.push({ ...kontiki, name: 'baseline', kontiki: baseline });
   return targets;
