@@ -24,7 +24,7 @@ export {
 export { type Chromium, findChromium } from './chromium.js';
 export { type Calls, Client, ok, type Reply } from './client.js';
 export { ADMINISTRATOR, Certificates, USER } from './cluster/certificates.js';
-export { Cluster, statusOf } from './cluster/cluster.js';
+export { Cluster, type MemberSettings, statusOf } from './cluster/cluster.js';
 export { Links } from './cluster/link.js';
 export type { ClusterMember } from './cluster/member.js';
 export { PeerProxy } from './cluster/proxy.js';

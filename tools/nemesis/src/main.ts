@@ -31,6 +31,8 @@ interface NemesisArguments {
   readonly server: ServerKind;
   readonly etcd?: string;
   readonly keep: boolean;
+  readonly beside?: string;
+  readonly gate?: boolean;
 }
 
 /** A scenario that can be run by name. */
@@ -90,7 +92,7 @@ const nemesis = program
   .command('nemesis')
   .description('run a scenario with fault injection under load, and check all responses');
 for (const one of SCENARIOS) {
-  nemesis
+  const command = nemesis
     .command(one.name)
     .description(one.description)
     .option(
@@ -117,6 +119,9 @@ for (const one of SCENARIOS) {
     .option('--etcd <path>', 'the path of etcd')
     .option('--keep', 'keep the data directories after a violation', false)
     .action((options: NemesisArguments) => runScenario(one, options));
+  if (one.name !== 'zones') continue;
+  command.option('--beside <server>', 'what the first member runs: etcd, or the main.js of another build');
+  command.option('--no-gate', 'without FollowerCommit');
 }
 addTroubleCommand(nemesis);
 for (const command of [crash, copies, flood, smallContainer, raftLevel, mvccLevel]) nemesis.addCommand(command);
@@ -146,8 +151,9 @@ async function start({ size, dir, server, etcd }: StartArguments): Promise<void>
 }
 
 async function runScenario(one: Scenario, options: NemesisArguments): Promise<void> {
-  const { server, seed, members, rounds, minutes, clients, keep, etcd } = options;
-  const line = `npm run tool -- nemesis ${one.name} --server ${server} --members ${members} --rounds ${rounds} --minutes ${minutes} --clients ${clients} --seed ${seed}`;
+  const { server, seed, members, rounds, minutes, clients, keep, etcd, beside, gate } = options;
+  const ofZones = `${beside === undefined ? '' : ` --beside ${beside}`}${gate === false ? ' --no-gate' : ''}`;
+  const line = `npm run tool -- nemesis ${one.name} --server ${server} --members ${members} --rounds ${rounds} --minutes ${minutes} --clients ${clients} --seed ${seed}${ofZones}`;
   console.log(line);
   const startedAt = performance.now();
   const report = await one.run({
@@ -158,6 +164,8 @@ async function runScenario(one: Scenario, options: NemesisArguments): Promise<vo
     rounds,
     minutes,
     keep,
+    beside,
+    gate,
     load: { clients },
     say: (text) => console.log(`${((performance.now() - startedAt) / 1_000).toFixed(1)} s  ${text}`),
   });

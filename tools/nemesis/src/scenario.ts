@@ -15,6 +15,10 @@ export interface RunOptions {
   readonly load?: LoadOptions;
   /** Further flags of every member. */
   readonly flags?: readonly string[];
+  /** For `zones`: what the first member runs, `etcd` or the `main.js` of another build. */
+  readonly beside?: string | undefined;
+  /** For `zones`: whether members have the gate FollowerCommit. Default true. */
+  readonly gate?: boolean | undefined;
   readonly say?: (line: string) => void;
   /** Keep the members' directories after a violation. */
   readonly keep?: boolean;

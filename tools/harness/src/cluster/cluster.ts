@@ -43,6 +43,8 @@ export interface MemberSettings {
   readonly name?: string;
   readonly kind?: ServerKind;
   readonly etcd?: string | undefined;
+  /** The `main.js` of another build. */
+  readonly kontiki?: string;
   /** In addition to the cluster's flags. */
   readonly flags?: readonly string[] | undefined;
   readonly ports?: MemberPorts | undefined;
@@ -298,6 +300,7 @@ export class Cluster {
       server: {
         kind,
         ...(etcd === undefined ? {} : { etcd }),
+        ...(settings.kontiki === undefined ? {} : { kontiki: settings.kontiki }),
         ...(readyMs === undefined ? {} : { readyMs }),
         flags: ['--log-level=warn', ...(flags ?? []), ...ownFlags],
         env: this.#options.env?.(name) ?? {},

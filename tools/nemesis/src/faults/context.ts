@@ -1,5 +1,5 @@
 import type { Random } from '@kontiki/std';
-import type { Cluster, ServerKind } from '@kontiki-tools/harness';
+import type { Cluster, MemberSettings, ServerKind } from '@kontiki-tools/harness';
 import type { Load } from '../load/load.js';
 import type { Verdict } from '../load/verify.js';
 import type { RunOptions } from '../scenario.js';
@@ -23,6 +23,8 @@ export interface Nemesis {
   size(options: RunOptions): number;
   /** The flags its members need. */
   flags(kind: ServerKind): readonly string[];
+  /** The settings in which an initial member differs from the others. */
+  settingsOf?(index: number, options: RunOptions): MemberSettings;
   /** With TLS: members and clients have certificates; called before the first client connects. */
   prepare?(cluster: Cluster): Promise<void>;
   /** @returns lines that summarise it */

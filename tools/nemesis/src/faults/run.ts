@@ -11,8 +11,18 @@ import { lagging } from './lagging.js';
 import { leaderKills } from './leader-kills.js';
 import { readReplicas } from './read-replicas.js';
 import { resize } from './resize.js';
+import { zones } from './zones.js';
 
-export const NEMESES: readonly Nemesis[] = [leaderKills, chaos, resize, lagging, credentials, fullDisk, readReplicas];
+export const NEMESES: readonly Nemesis[] = [
+  leaderKills,
+  chaos,
+  resize,
+  lagging,
+  credentials,
+  fullDisk,
+  readReplicas,
+  zones,
+];
 
 /** Runs a scenario on a new cluster and checks everything its clients observe. */
 export async function runNemesis(nemesis: Nemesis, options: RunOptions): Promise<NemesisReport> {
@@ -25,6 +35,7 @@ export async function runNemesis(nemesis: Nemesis, options: RunOptions): Promise
     etcd: options.etcd,
     ...(nemesis.prepare === undefined ? {} : { certificates: await Certificates.create() }),
     flags: [...nemesis.flags(options.kind), ...(options.flags ?? [])],
+    settingsOf: (index) => nemesis.settingsOf?.(index, options) ?? {},
     chance: () => links.int(0x1_0000_0000) / 0x1_0000_0000,
   });
   const totals = { acknowledged: 0, unknown: 0, reads: 0, serializable: 0, steps: 0, revision: 1, intervals: 0 };

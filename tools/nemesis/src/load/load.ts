@@ -141,6 +141,7 @@ export class Load {
     while (running()) {
       await Promise.all(
         this.#cluster.awake.map(async (member) => {
+          if (member.process.kind === 'etcd') return;
           const status = await statusOf(member, 500);
           if (status === undefined || status.leader === 0n) return;
           record.addLeader({ member: member.name, term: status.term, leader: status.leader });

@@ -11,6 +11,11 @@ describe('a cluster of real processes keeps its guarantees', () => {
     expectNoViolations(await runScenario('chaos', {}));
   });
 
+  it('with FollowerCommit on unequally delayed links', async (context) => {
+    needs('kontiki', context);
+    expectNoViolations(await runScenario('zones', {}));
+  });
+
   it('while it grows to three members and shrinks to one', async (context) => {
     needs('kontiki', context);
     expectNoViolations(await runScenario('resize', { flags: quickly }));
