@@ -20,6 +20,16 @@ const named = (suffix: string): string => `{apps,examples,packages,tools}/*/{src
 const PRODUCT = '{apps,packages}/*/{src,test}/**/*.test.ts';
 const END_TO_END = '{apps,examples,packages,tools}/*/test/{e2e,compat}/**/*.test.ts';
 const SUFFIXED = named('.{slow,serial,thorough}');
+/** Slow tests without a real deadline, which can use the CPU time that waiting clusters leave. */
+const COMPUTING = [
+  '{apps,packages}/*/test/property/**/*.slow.test.ts',
+  'packages/{bbolt,mvcc,proto,rules,sim}/src/**/*.slow.test.ts',
+  'packages/raft/test/driver/*.slow.test.ts',
+  'packages/{bbolt/test/damage,wal/test/torn}.slow.test.ts',
+  'apps/ctl/test/backup/model.slow.test.ts',
+  'tools/arch-lint/test/*.test.ts',
+  'tools/sim/test/property/*.test.ts',
+];
 
 function project(test: NonNullable<TestProjectInlineConfiguration['test']>): TestProjectInlineConfiguration {
   return {
@@ -62,8 +72,9 @@ export default defineConfig({
       project({
         name: 'slow',
         include: [named('.slow'), '{examples,tools}/*/{src,test}/**/*.test.ts'],
-        exclude: [END_TO_END, named('.{smoke,serial,thorough}')],
+        exclude: [END_TO_END, named('.{smoke,serial,thorough}'), ...COMPUTING],
       }),
+      project({ name: 'models', include: COMPUTING, exclude: [named('.{smoke,serial,thorough}')] }),
       project({
         name: 'serial',
         include: [named('.serial')],
