@@ -13,6 +13,7 @@ import type { Candidacies } from './membership/candidacy.js';
 import type { MembershipChanges } from './membership/membership-changes.js';
 import type { PeerGuard } from './membership/peer-guard.js';
 import type { Rebuilds, RejoinReadiness } from './membership/rebuilds.js';
+import type { Holdings } from './memory/holdings.js';
 import type { MemoryGuard } from './memory/memory-guard.js';
 import type { Trouble, TroubleKind } from './observability/trouble.js';
 import type { Database } from './storage/database.js';
@@ -37,6 +38,7 @@ export interface MemberParts {
   readonly quota: Quota;
   /** Absent without a budget. */
   readonly memory?: MemoryGuard | undefined;
+  readonly holdings: Holdings;
   readonly trouble: Trouble;
   /** Whether this member could join again, and receive a database of that size. */
   readonly rejoinReadiness: (sizeBytes: number) => Promise<RejoinReadiness>;

@@ -201,3 +201,38 @@ scenario('a prefix keeps its rate while more writes wait than can meet their dea
   await Promise.all(times(30, flood));
   expect(Math.abs(acknowledged - 5 * 20)).toBeLessThan(20);
 });
+
+const copy = (key: string): Operation => ({
+  request: { $case: 'requestPut', value: { key: fromLatin1(key), ignoreValue: true } },
+});
+
+scenario('a rate holds for copies of values that take minutes to pay for', async ([m], { time }) => {
+  await m.txn(put('a/1', 1000), put('a/2', 1000));
+  await m.set({ maxWriteBytes: 10 });
+  await m.txn(copy('a/1'), nested(copy('a/2')));
+  const startMs = time.clock.monotonic();
+  await m.put('a/3');
+  expect((time.clock.monotonic() - startMs) / 1000).toBeCloseTo(2000 / 10, -1);
+});
+
+scenario('copies are charged with the value that they find after waiting', async ([m], { time }) => {
+  await m.set({ maxWriteBytes: 1000 });
+  await m.txn(put('a/1'), put('a/2', 2000));
+  const startMs = time.clock.monotonic();
+  await Promise.all([m.put('a/1', 2000), ...times(10, () => m.txn(copy('a/1')))]);
+  expect((time.clock.monotonic() - startMs) / 1000).toBeGreaterThan((10 * 2000) / 1000);
+});
+
+scenario(
+  'a transaction that copies too much for its rate passes when it is split, or the rate is raised',
+  async ([m]) => {
+    for (const key of ['a/1', 'a/2']) await m.put(key, 3000);
+    await m.set({ maxWriteBytes: 10 });
+    const both = () => m.txn(copy('a/1'), nested(copy('a/2')));
+    await expect(both()).rejects.toThrow('split the transaction');
+    await m.call(KV.txn, { success: [copy('a/1')], failure: [copy('a/2')] });
+    await m.set({ maxWriteBytes: 1000 });
+    await both();
+  },
+  ['--max-request-bytes=4000'],
+);

@@ -54,7 +54,7 @@ export const ERROR_TABLE: readonly ErrorClass[] = [
   { code: 'UNAVAILABLE', isTransient: true, names: ['Unhealthy'] },
   { code: 'NO_SPACE', isTransient: true, names: ['NoSpace'] },
   { code: 'TOO_LARGE', isTransient: true, texts: ['the member is at its memory budget:'] },
-  { code: 'FAILED_PRECONDITION', isTransient: true, texts: ['prefix quota exceeded:'] },
+  { code: 'FAILED_PRECONDITION', isTransient: true, texts: ['prefix quota exceeded:', 'too many leases or watches:'] },
   { code: 'CORRUPT', isTransient: true, statuses: ['DataLoss'] },
   { code: 'ALREADY_EXISTS', names: ['LeaseExist', 'MemberExist', 'PeerURLExist'], statuses: ['AlreadyExists'] },
   { code: 'ALREADY_EXISTS', names: ['UserAlreadyExist', 'RoleAlreadyExist'] },

@@ -108,7 +108,7 @@ export class WriteAdmission {
   }
 }
 
-/** A lease belongs to no prefix, so no quota applies. @throws ServerError NoSpace, RpcError ResourceExhausted */
+/** A lease belongs to no prefix, so `UserGate` limits it instead. @throws ServerError NoSpace, RpcError ResourceExhausted */
 export function admitLeaseGrant(member: Parts<'quota' | 'autopilot' | 'memory'>, request: rpc.LeaseGrantRequest): void {
   checkSpace(member, costOfLease());
   checkLeaseGrant(member, request);

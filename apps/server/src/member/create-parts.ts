@@ -98,6 +98,7 @@ export function createParts(context: StartContext, inputs: Inputs): CreatedParts
     ...{ consensus, store, leases, auth, membership, alarms, database, snapshots, quota, trouble, clusterTrouble },
     ...createProcedures(context, { ...inputs, consensus, clusterTrouble, proposer, passwords }),
     memory: inputs.memory,
+    holdings: tables.holdings,
     peerGuard: raft.peerGuard,
     async membersWithoutQuotas() {
       const others = membership.list().filter(({ id }) => id !== memberId);

@@ -1,4 +1,5 @@
 import { LeaseTable } from '@kontiki/lease';
+import { Holdings } from '../memory/holdings.js';
 import { logAlarm } from '../observability/events.js';
 import { MAX_WHOLE_BYTES } from '../reads/plan-sender.js';
 import { openTables, type Tables } from '../storage/open-tables.js';
@@ -16,6 +17,7 @@ const PLANNED_DELETES = 1024;
 /** The replicated state of a member, and its leases in memory. */
 export interface MemberTables extends Tables {
   readonly leases: LeaseTable;
+  readonly holdings: Holdings;
 }
 
 /**
@@ -64,5 +66,5 @@ export async function loadTables(
   });
   onStop(() => tables.store.close());
   if (tables.membership.isRemoved(memberId)) throw await removalError(context, storage, tables.membership);
-  return { ...tables, leases };
+  return { ...tables, leases, holdings: new Holdings() };
 }

@@ -271,7 +271,11 @@ function createStateMachine(
       return true;
     },
     claim,
-    observe: (request, outcome, startedMs) => metrics.applied(request, outcome, clock.monotonic() - startedMs),
+    observe(request, outcome, startedMs) {
+      metrics.applied(request, outcome, clock.monotonic() - startedMs);
+      if (outcome.ok && request.leaseGrant !== undefined)
+        tables.holdings.addLease(request.leaseGrant.ID, request.header?.username);
+    },
     observePuts: (operation, count, startedMs) => metrics.appliedPuts(operation, count, clock.monotonic() - startedMs),
   });
 }

@@ -140,6 +140,12 @@ export function processSpareBytes(sample: Omit<Sample, 'allocatedBytes'>): numbe
   return levelBytes - ownBytes - kernelBytes - fileBytes - data.reserveBytes;
 }
 
+/** What the measured memory may grow by until the member refuses the writes or the watchers of all clients. */
+export function measuredRoomBytes({ budgetBytes, data }: Stored, allowance: Allowance): number {
+  const levelBytes = Math.min(LEVELS.limitClients * budgetBytes - data.reserveBytes, budgetBytes - HEADROOM.minBytes);
+  return levelBytes - allowance.usedBytes;
+}
+
 /** Without freed memory that the allocator keeps, since that is reused before the process grows. */
 function usedBytes({ ownBytes, allocatedBytes, connectionBytes, kernelBytes, fileBytes }: Sample): number {
   const neededBytes = Math.ceil(OVERHEAD.bytes + connectionBytes + OVERHEAD.factor * allocatedBytes);

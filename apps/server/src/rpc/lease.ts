@@ -3,6 +3,7 @@ import { KeepAliveResponseFields, rpc } from '@kontiki/proto';
 import { CallerPermissions, checkKeepAlivePermission, HeaderField, header } from '@kontiki/rules';
 import type { Counter } from '@kontiki/std';
 import { lackOfMemory } from '../admission/errors.js';
+import type { UserGate } from '../admission/quotas/user-gate.js';
 import { admitLeaseGrant } from '../admission/write-admission.js';
 import { LEASE_NOT_FOUND_TTL } from '../consensus/lease-forwarder.js';
 import { RenewalStream } from '../consensus/renewal-stream.js';
@@ -24,10 +25,11 @@ const FREE_STREAMS = { inAll: 1000, perConnection: 16 };
 export interface LeaseServiceOptions {
   /** Counts renewals. */
   readonly renewed: Counter;
+  readonly users: UserGate;
 }
 
 export function leaseService(
-  member: Parts<'consensus' | 'leases' | 'auth' | 'quota' | 'autopilot' | 'memory' | 'renewals'>,
+  member: Parts<'consensus' | 'leases' | 'auth' | 'quota' | 'autopilot' | 'memory' | 'renewals' | 'holdings'>,
   options: LeaseServiceOptions,
 ): Service {
   const headers = new HeaderField(member.consensus);
@@ -40,6 +42,8 @@ export function leaseService(
   };
   return service(rpc.LeaseDefinition, {
     async leaseGrant(request, call) {
+      const refusal = options.users.leaseRefusal(call.by?.user);
+      if (refusal !== undefined) throw refusal;
       admitLeaseGrant(member, request);
       const reply = await member.consensus.leaseGrant(
         request.ID === 0n ? { ...request, ID: unusedId(member) } : request,
@@ -60,6 +64,8 @@ export function leaseService(
         streams.inAll < FREE_STREAMS.inAll || (streams.byClient.get(client) ?? 0) < FREE_STREAMS.perConnection;
       if (!isFree && member.memory?.limitsClients) throw lackOfMemory(member.memory);
       countStream(client, 1);
+      // It counts for its user, but a refusal would end existing leases.
+      const release = member.holdings.isEnabled ? member.holdings.addStream(stream.admission.by?.user) : undefined;
       return new Promise<void>((resolve, reject) => {
         const renewals = new RenewalStream({
           leases: member.renewals,
@@ -81,7 +87,10 @@ export function leaseService(
           .receive(({ ID }) => renewals.renew(ID))
           .then(() => renewals.settled())
           .then(resolve, reject);
-      }).finally(() => countStream(client, -1));
+      }).finally(() => {
+        countStream(client, -1);
+        release?.();
+      });
     },
 
     leaseTimeToLive({ ID, keys: withKeys }, call) {

@@ -1,9 +1,9 @@
 import type { EventPacing } from '@kontiki/rules';
 import type { Clock, Logger, Random } from '@kontiki/std';
-import { lackOfMemory } from '../admission/errors.js';
 import { QuotaGate } from '../admission/quotas/quota-gate.js';
 import { collectQuotas } from '../admission/quotas/quota-metrics.js';
 import { QuotaTable } from '../admission/quotas/quota-table.js';
+import { UserGate } from '../admission/quotas/user-gate.js';
 import { clientLimitsOf } from '../config/client-limits.js';
 import type { ServerOptions } from '../config/options.js';
 import type { MemberParts } from '../member-parts.js';
@@ -30,12 +30,10 @@ import type { RecentRevisions } from './recent-revisions.js';
 import type { Service } from './service.js';
 import { usageService } from './usage.js';
 import { watchService } from './watch.js';
+import { watchAdmission } from './watch-admission.js';
 
 /** Difference between the limits for a gRPC message and for a log entry. */
 export const RPC_OVERHEAD_BYTES: number = 512 * 1024;
-
-/** So many watchers a member accepts even at its memory budget, if their keys are no longer than this. */
-const FREE_WATCHERS = { count: 1000, keyBytes: 1024 };
 
 export interface ServiceDependencies {
   readonly clock: Clock;
@@ -71,12 +69,13 @@ export function createServices(
   const limits = clientLimitsOf(options);
   const pausesForDefrag = options.featureGates.get('StopGRPCServiceOnDefrag') === true;
   const table = new QuotaTable(member);
+  const users = new UserGate(member, { table, clock, logger });
   const maxWaitingBytes = sharesOf(options.limits.memoryBudgetBytes).delayedWrites;
   metrics.onScrape((family, scope) => collectQuotas(family, table, scope === 'monitoring' || !member.auth.enabled));
   return [
     kvService(member, {
       maxTxnOps: options.limits.maxTxnOps,
-      quotas: new QuotaGate(member, { table, clock, maxWaitingBytes }),
+      quotas: new QuotaGate(member, { table, clock, maxWaitingBytes, maxRequestBytes: options.limits.maxRequestBytes }),
       scheduler,
       plans,
       rangeSeconds: metrics.service.rangeSeconds,
@@ -88,16 +87,12 @@ export function createServices(
       fragmentBytes: options.limits.maxRequestBytes + RPC_OVERHEAD_BYTES,
       clock,
       random,
-      refusal({ key, rangeEnd }) {
-        const { count, keyBytes } = FREE_WATCHERS;
-        if (member.store.watchStatus.watchers < count && Math.max(key.length, rangeEnd.length) <= keyBytes) return;
-        return member.memory?.limitsClients ? lackOfMemory(member.memory).message : undefined;
-      },
+      ...watchAdmission(member, users),
       streams: metrics.watch.streams,
       events: metrics.watch.events,
       sendSeconds: metrics.watch.sendSeconds,
     }),
-    leaseService(member, { renewed: metrics.lease.renewed }),
+    leaseService(member, { renewed: metrics.lease.renewed, users }),
     clusterService(member),
     rebuildsService(member),
     usageService(member, { scheduler, recentRevisions }),

@@ -77,5 +77,10 @@ export interface WatchSessionOptions {
   /** Absent: only the send buffer of a stream holds its events back. */
   readonly pacing?: EventPacing | undefined;
   /** Why this watcher may not be created now; `undefined` if it may. */
-  readonly refusal?: (request: rpc.WatchCreateRequest) => string | undefined;
+  readonly refusal?: (request: rpc.WatchCreateRequest, stream: WatchStream) => string | undefined;
+  /** Follows the watchers of each client. `watcher` is the number in the store, which is reused. */
+  readonly accounting?: {
+    opened(watcher: number, stream: WatchStream, request: rpc.WatchCreateRequest): void;
+    closed(watcher: number): void;
+  };
 }

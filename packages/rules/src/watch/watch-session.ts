@@ -83,7 +83,10 @@ export class WatchSession implements WatchConsumer {
   #end(): void {
     this.#ended = true;
     this.#progressTimer?.cancel();
-    for (const watcher of this.#watchers.values()) this.#storeWatchers.cancel(watcher);
+    for (const watcher of this.#watchers.values()) {
+      this.#storeWatchers.cancel(watcher);
+      this.#options.accounting?.closed(watcher);
+    }
     this.#watchers.clear();
     this.#readable.clear();
   }
@@ -131,7 +134,7 @@ export class WatchSession implements WatchConsumer {
     if (this.#ended) return;
     // Checked before the range, as in etcd.
     if (request.startRevision < 0) return this.#rejectCreate(errors.etcdErrors.Compacted.message);
-    const refusal = this.#options.refusal?.(request);
+    const refusal = this.#options.refusal?.(request, this.#stream);
     if (refusal !== undefined) return this.#rejectCreate(refusal);
     // The revision of the response. A watcher without a start revision begins directly after it.
     const revision = this.#source.revision();
@@ -158,6 +161,7 @@ export class WatchSession implements WatchConsumer {
     const flags = (request.progressNotify ? PROGRESS : 0) | (request.fragment ? FRAGMENTS : 0);
     this.#options.watchIds.add(watcher, id, flags);
     this.#watchers.set(id, watcher);
+    this.#options.accounting?.opened(watcher, this.#stream, request);
     if (request.progressNotify) this.#startProgress();
     this.#respondControl({ watchId: BigInt(id), created: true, header: header(this.#source, revision) });
   }
@@ -194,6 +198,7 @@ export class WatchSession implements WatchConsumer {
 
   /** Must be called when a watcher has ended, because its number may be reused. */
   #remove(id: WatchId, watcher: number): void {
+    this.#options.accounting?.closed(watcher);
     this.#watchers.delete(id);
     this.#readable.delete(watcher);
   }

@@ -1,5 +1,5 @@
 import type { Key, PrefixTotal } from '@kontiki/mvcc';
-import { Deferred, Semaphore } from '@kontiki/std';
+import { assert, Deferred, Semaphore } from '@kontiki/std';
 import type { Waiter } from '../../apply/waiter.js';
 import type { Limits } from './records.js';
 import { TokenBucket } from './token-bucket.js';
@@ -58,6 +58,7 @@ export class Account {
   reserve(keys: number, bytes: number): void {
     this.#reservedKeys += keys;
     this.#reservedBytes += bytes;
+    assert(this.#reservedKeys >= 0 && this.#reservedBytes >= 0, 'a write cannot release more room than is reserved');
     if (this.#drained === undefined || this.#hasReservations) return;
     this.#drained.resolve();
     this.#drained = undefined;
@@ -113,6 +114,8 @@ export class Reservation implements Waiter {
   }
 
   applied(revision: number, result: Parameters<Waiter['applied']>[1]): void {
+    this.#account.writes.recordOwn(this.#puts);
+    this.#account.writeBytes.recordOwn(this.#putBytes);
     this.release();
     this.#waiter.applied(revision, result);
   }

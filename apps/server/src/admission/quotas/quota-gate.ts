@@ -6,11 +6,13 @@ import { putsOf } from '../../apply/puts-of.js';
 import type { Waiter } from '../../apply/waiter.js';
 import { ServerError } from '../../errors.js';
 import type { Parts } from '../../member-parts.js';
-import { overQuota } from '../errors.js';
+import { copiesOverRate, overQuota } from '../errors.js';
 import type { WriteCall } from '../write-call.js';
 import { type Account, Reservation } from './account.js';
 import { estimateGrowth, type Growth, measureGrowth, type WriteRequest } from './growth.js';
 import type { QuotaTable } from './quota-table.js';
+import { MAX_DEBT_SECONDS } from './token-bucket.js';
+import { measureWritten } from './written-bytes.js';
 
 /** The memory of a waiting call without its request. It also keeps their number well below the limit of open calls. */
 const CALL_BYTES = 8 * 1024;
@@ -26,6 +28,7 @@ export interface QuotaGateOptions {
   readonly clock: Clock;
   /** The memory for the waiting writes of all prefixes. */
   readonly maxWaitingBytes: number;
+  readonly maxRequestBytes: number;
 }
 
 /** The puts of one write to one prefix. */
@@ -40,13 +43,18 @@ export class QuotaGate {
   readonly #member: Parts<'store' | 'consensus'>;
   readonly #table: QuotaTable;
   readonly #clock: Clock;
+  readonly #maxRequestBytes: number;
   #freeBytes: number;
 
-  constructor(member: Parts<'store' | 'consensus'>, { table, clock, maxWaitingBytes }: QuotaGateOptions) {
+  constructor(
+    member: Parts<'store' | 'consensus'>,
+    { table, clock, maxWaitingBytes, maxRequestBytes }: QuotaGateOptions,
+  ) {
     this.#member = member;
     this.#table = table;
     this.#clock = clock;
     this.#freeBytes = maxWaitingBytes;
+    this.#maxRequestBytes = maxRequestBytes;
   }
 
   get any(): boolean {
@@ -66,7 +74,7 @@ export class QuotaGate {
   /** Admits a write that is certainly within its quotas. @returns `undefined` if {@link admit} must decide */
   tryWrite(request: WriteRequest, call: WriteCall, waiter: Waiter): Waiter | undefined {
     const shares = this.#sharesOf(request);
-    if (shares.some(({ account }) => account.delayMs(call.startedMs) > 0)) return undefined;
+    if (shares.some((share) => hasLimitedCopies(share) || share.account.delayMs(call.startedMs) > 0)) return undefined;
     const reservations = reserveRate(shares, waiter);
     if (shares.every((share, at) => this.#tryReserveRoom(share, reservations[at]!)))
       return reservations.at(-1) ?? waiter;
@@ -88,6 +96,7 @@ export class QuotaGate {
     this.#hold(shares, heldBytes);
     let reservations: readonly Reservation[] = [];
     try {
+      if (shares.some(hasLimitedCopies)) await this.#measureCopies(request, shares);
       for (let isDue = false, isFirst = true; !isDue; isFirst = false) {
         const delayMs = this.#delayOf(shares, isFirst);
         // A write that may miss its deadline takes no place in the queue. Otherwise such writes would delay each other
@@ -97,6 +106,10 @@ export class QuotaGate {
         reservations = isQueued ? reserveRate(shares, waiter) : [];
         isDue = delayMs === 0 || ((await this.#sleep(delayMs, shares, reservations, call)) && isQueued);
         checkNotCancelled(call);
+        if (delayMs > 0 && shares.some(hasLimitedCopies) && (await this.#measureCopies(request, shares))) {
+          for (const reservation of reservations) reservation.release();
+          isDue = false;
+        }
       }
       // All writes take the accounts in the same order, so none waits for a write that waits for it.
       for (const [at, share] of shares.entries()) await this.#reserveRoom(request, share, reservations[at]!, call);
@@ -123,6 +136,29 @@ export class QuotaGate {
       share.putBytes += put.ignoreValue ? (this.#member.store.totals.sizeOf(key) ?? 0) : key.length + put.value.length;
     }
     return [...shares.values()].sort((a, b) => (a.account.prefix < b.account.prefix ? -1 : 1));
+  }
+
+  /**
+   * Updates `putBytes` with the current values.
+   * @returns whether they have more than doubled, so that a write that has waited must queue again
+   * @throws RpcError FailedPrecondition if the other members would forgive a part of the write
+   */
+  async #measureCopies(request: WriteRequest, shares: readonly Share[]): Promise<boolean> {
+    // This member may not have applied the puts of the values yet.
+    await this.#member.consensus.readBarrier();
+    let hasGrown = false;
+    for (const share of shares.filter(hasLimitedCopies)) {
+      const { account, puts } = share;
+      const maxBytes = Math.max(this.#maxRequestBytes, MAX_DEBT_SECONDS * account.limits.maxWriteBytes);
+      const bytes = await measureWritten(this.#member.store.totals, request, new Set(puts));
+      if (bytes > maxBytes && puts.length > 1) {
+        account.refusedWrites++;
+        throw copiesOverRate(account.prefix, maxBytes);
+      }
+      hasGrown ||= bytes > 2 * share.putBytes;
+      share.putBytes = bytes;
+    }
+    return hasGrown;
   }
 
   #hold(shares: readonly Share[], bytes: number): void {
@@ -194,6 +230,10 @@ export class QuotaGate {
       }
     });
   }
+}
+
+function hasLimitedCopies({ account, puts }: Share): boolean {
+  return account.limits.maxWriteBytes > 0 && puts.some(({ ignoreValue }) => ignoreValue);
 }
 
 /** Each reservation passes the outcome on to the one before it, and the first to `waiter`. */

@@ -1,0 +1,29 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { holdsTooMuch } from './heavy-users.js';
+
+const LIMIT = 1000;
+const resources = fc.constantFrom('memory', 'database');
+
+it('up to three leaks, in any order, leave room for writes', () => {
+  const bursts = fc.array(fc.tuple(fc.nat(2), fc.nat(LIMIT)));
+  const property = fc.property(resources, fc.nat(0.9 * LIMIT), bursts, (resource, otherBytes, leaks) => {
+    const held = [0, 0, 0];
+    const roomBytes = (): number => held.reduce((room, bytes) => room - bytes, LIMIT - otherBytes);
+    const supply = { resource, limitBytes: LIMIT, roomBytes, heaviestBytes: () => Math.max(...held) };
+    for (const [user, count] of leaks)
+      for (let i = 0; i < count && !holdsTooMuch(held[user]!, supply); i++) held[user]!++;
+    expect(roomBytes()).toBeGreaterThan(0);
+  });
+  fc.assert(property);
+});
+
+it.each([
+  ['a light user, even the heaviest on a full member', 1, 1, 0, false],
+  ['a heavy user while there is room', 400, 400, 500, false],
+  ['the second heaviest user', 50, 400, 100, false],
+  ['the heaviest user when room is short', 50, 50, 100, true],
+])('decides on %s', (_, held, heaviest, room, isRefused) => {
+  const supply = { limitBytes: LIMIT, roomBytes: () => room, heaviestBytes: () => heaviest };
+  expect(holdsTooMuch(held, { resource: 'memory', ...supply })).toBe(isRefused);
+});
