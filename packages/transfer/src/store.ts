@@ -54,6 +54,9 @@ export interface ReadKeysOptions {
 /** The usage and the limits of a prefix. A limit of 0 means that there is none. */
 export interface PrefixQuota extends Readonly<Record<'keys' | 'bytes' | 'maxKeys' | 'maxBytes', number>> {
   readonly prefix: Key;
+  /** Per second. */
+  readonly maxWrites?: number;
+  readonly maxWriteBytes?: number;
 }
 
 /** What is `undefined` is not known: etcd's default is assumed, or no limit. */

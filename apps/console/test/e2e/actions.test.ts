@@ -201,6 +201,25 @@ describe.skipIf(launchOptions === undefined)('the console does what it has shown
     expect(values).toEqual(['token', '80', undefined]);
   });
 
+  it('undoes a change that has filled a quota', async () => {
+    await web.putAll(numbered('team/old/', 129));
+    const { header } = (await web.put('team/old/port', '80')) as { readonly header: { readonly revision: string } };
+    await web.call('kv/deleterange', { key: btoa('team/'), range_end: btoa('team0') });
+    await web.putAll(numbered('team/wrong/', 130));
+    await web.call('quota/set', { quota: { prefix: btoa('team/'), maxKeys: 130 } });
+    await web.open(`#/keys?folder=team/&rev=${header.revision}`);
+    await web.act('Restore…');
+    await see('would exceed the quota');
+    await web.picture('restore-full-quota');
+    await web.page.getByLabel('Also delete').check();
+    await web.button('Restore 260').waitFor();
+    await web.picture('restore-full-quota-plan');
+    await web.confirm('Restore 260');
+    await see('Written: 260 of 260');
+    expect([await web.stored('team/old/port'), await web.stored('team/wrong/1000')]).toEqual(['80', undefined]);
+    await web.call('quota/delete', { prefix: btoa('team/') });
+  });
+
   it('repeats a search on Reload, and exports and deletes what is selected of it', async () => {
     await web.putAll(['s/needle-1', 's/hay', 'z/needle-2']);
     await web.open('#/keys?find=needle');

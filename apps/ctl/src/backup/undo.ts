@@ -5,6 +5,7 @@
  */
 import { type DeepPartial, type kv, rpc } from '@kontiki/proto';
 import { fromLatin1, toLatin1 } from '@kontiki/std';
+import { type PrefixQuota, RateBudget } from '@kontiki/transfer';
 import { failedWith } from '../session/error-kinds.js';
 import { pagesOf } from '../session/pages.js';
 import type { CallOptions, Session } from '../session/session.js';
@@ -102,6 +103,8 @@ async function* read(
 }
 
 export interface ApplyOptions extends UndoOptions {
+  /** Their rates limit the size of a transaction. */
+  readonly quotas?: readonly PrefixQuota[];
   /** Must return the selected keys that were written or deleted after one revision, at least up to another, in latin1. */
   touchedKeys(selectors: readonly KeySelector[], after: number, upTo: number): Promise<ReadonlySet<string>>;
   /** The TTL with which a lease that has ended is granted again. */
@@ -135,7 +138,7 @@ export async function applyUndo(
   const write = async (batch: readonly Difference[]): Promise<boolean> =>
     (await session.call(TXN, { compare: batch.map(guardOf), success: batch.map(operationOf) }, limits)).succeeded;
   let done = 0;
-  for (const batch of batchesOf(todo)) {
+  for (const batch of batchesOf(todo, new RateBudget(options.quotas))) {
     // As late as possible: its time runs from now.
     for (const { endedLease: ID } of endedLeases === 'grant' ? batch : []) {
       if (ID === undefined || granted.has(ID)) continue;
@@ -164,13 +167,18 @@ function isSame(a: Contents | undefined, b: Contents | undefined): boolean {
   return a?.value === b?.value && a?.lease === b?.lease;
 }
 
-function* batchesOf(differences: readonly Difference[]): Generator<readonly Difference[], void, undefined> {
+function* batchesOf(
+  differences: readonly Difference[],
+  budget: RateBudget,
+): Generator<readonly Difference[], void, undefined> {
   let batch: Difference[] = [];
   let bytes = 0;
   for (const difference of differences) {
     const size = 2 * difference.key.length + (difference.wanted?.value.length ?? 0);
-    if (batch.length === MAX_OPERATIONS || (batch.length > 0 && bytes + size > MAX_BYTES)) {
+    const fits = budget.add(difference.key, difference.wanted?.value) && bytes + size <= MAX_BYTES;
+    if (batch.length === MAX_OPERATIONS || (batch.length > 0 && !fits)) {
       yield batch;
+      budget.restart(difference.key, difference.wanted?.value);
       [batch, bytes] = [[], 0];
     }
     batch.push(difference);

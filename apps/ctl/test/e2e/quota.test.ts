@@ -76,7 +76,7 @@ it("a tenant can neither change quotas nor see another's, and changes are audite
   expect(readFileSync(auditLog, 'utf8')).toMatch(/Quotas\/Set.*theirs\/.*"maxKeys":7/);
 });
 
-it('an import that would exceed a quota writes nothing, and one above the rate waits', async () => {
+it('an import that would exceed a quota writes nothing, and imports and restores keep to the rate', async () => {
   await using rig = await RemedyRig.create();
   const ctl = await startMember(rig);
   const file = `${rig.directory}/keys.json`;
@@ -88,4 +88,12 @@ it('an import that would exceed a quota writes nothing, and one above the rate w
   expect(await ctl('get a/ --prefix')).toBe('');
   await ctl('quota set a/ --max-keys 130');
   expect(await ctl(`kv import ${file} --prefix a/ --command-timeout 5s`)).toContain('Wrote 130 keys');
+
+  await ctl(`backup run --once --to ${rig.directory}/backups`);
+  await ctl('del a/k1 --prefix');
+  await ctl('quota set a/ --max-writes 30');
+  const restore = `backup restore --from ${rig.directory}/backups --prefix a/ --into-cluster`;
+  await ctl(`${restore} ${/--plan .*/.exec(await ctl(`${restore} --at latest`))![0]}`);
+  const revisions = (await ctl('get a/k1 --prefix -w json')).match(/"mod_revision":\d+/g);
+  expect(new Set(revisions).size).toBeGreaterThan(1);
 });

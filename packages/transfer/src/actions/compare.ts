@@ -12,6 +12,7 @@ import {
   readLimits,
   type Step,
   sizeOf,
+  withoutRates,
 } from './plan.js';
 import { foldersOf, readKeys, readSelection, type Selected } from './selection.js';
 import { checkLeases } from './trial.js';
@@ -62,7 +63,7 @@ export async function planImport(
   }
   const isWritten = (change: Change): boolean => (skipsExisting ? change.kind === 'new' : isStep(change));
   const changes: Change[] = [];
-  for (const batch of batchesOf(entries, limits)) {
+  for (const batch of batchesOf(entries, withoutRates(limits))) {
     signal?.throwIfAborted();
     const existing = await readKeys(
       store,
@@ -96,13 +97,18 @@ export interface RestorePlan extends ComparedPlan {
   readonly expired: readonly Key[];
 }
 
+interface RestoreOptions extends ActionOptions {
+  /** Called before the plan is checked. If it is refused, another choice about these keys may still fit. */
+  readonly onCompared?: (found: Pick<RestorePlan, 'later' | 'expired'>) => void;
+}
+
 /**
  * Plans to give keys the values of an earlier revision. A key that exists keeps its present lease, and one that is
  * created gets its earlier lease. The plan holds the values, so a later compaction does not affect it.
  *
  * @throws TransferError, the errors of the store, or the reason of the signal
  */
-export async function planRestore(store: Store, restore: Restore, options: ActionOptions = {}): Promise<RestorePlan> {
+export async function planRestore(store: Store, restore: Restore, options: RestoreOptions = {}): Promise<RestorePlan> {
   const { selection, revision, deletesLater, dropsEndedLeases } = restore;
   const limits = await readLimits(store);
   const reading = { ...options, maxTxnOps: limits.maxTxnOps };
@@ -124,6 +130,7 @@ export async function planRestore(store: Store, restore: Restore, options: Actio
     else if (expired.push(key) > 0 && dropsEndedLeases) changes.push(change);
   }
   for (const kv of deletesLater ? present.values() : []) changes.push(changeOf(kv.key, undefined, kv, total));
+  options.onCompared?.({ later: present.size, expired });
   const plan = planOf(changes.filter(isStep), limits);
   await checkLeases(store, plan.steps, limits, options);
   const existed = new Set(earlier.map(({ key }) => key));

@@ -2,7 +2,7 @@ import type { Key } from '../bytes.js';
 import { nameOf } from '../entries.js';
 import { TransferError } from '../messages.js';
 import type { Store } from '../store.js';
-import { type ActionOptions, type Plan, planOf, readLimits, type Step } from './plan.js';
+import { type ActionOptions, type Plan, planOf, readLimits, type Step, withoutRates } from './plan.js';
 import { foldersOf, readKeys, readSelection, type Selected, seenRevisionsOf } from './selection.js';
 import { checkLeases } from './trial.js';
 
@@ -62,11 +62,11 @@ export async function planMove(store: Store, move: Move, options: ActionOptions 
     options.onProgress?.('comparing', at + part.length, all.length);
   }
   if (steps.length === 0) throw new TransferError('transfer.action.exists', { key: nameOf(all[0]!.key) });
-  const plan = planOf(steps, limits);
   const folders = foldersOf(sources);
   // After an interruption nobody could tell the sources from what was written.
-  if (plan.transactions > 1 && steps.some(({ key }) => folders.some((folder) => key.startsWith(folder))))
-    throw new TransferError('transfer.action.intoItself');
+  const mustBeAtomic = steps.some(({ key }) => folders.some((folder) => key.startsWith(folder)));
+  const plan = planOf(steps, mustBeAtomic ? withoutRates(limits) : limits);
+  if (plan.transactions > 1 && mustBeAtomic) throw new TransferError('transfer.action.intoItself');
   await checkLeases(store, steps, limits, options);
   const copied = new Set(equal.map(({ source }) => source!.key));
   return { ...plan, equal, folders, stepFor: (key) => (copied.has(key) ? undefined : stepOf(key)) };

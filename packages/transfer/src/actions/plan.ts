@@ -2,12 +2,15 @@ import type { Key } from '../bytes.js';
 import { nameOf } from '../entries.js';
 import { TransferError } from '../messages.js';
 import type { Condition, Operation, Store, StoreLimits, Transaction } from '../store.js';
-import { checkPrefixQuotas } from './prefix-quotas.js';
+import { checkPrefixQuotas, orderForRoom } from './prefix-quotas.js';
+import { RateBudget } from './rate-budget.js';
 
 const DEFAULT_MAX_REQUEST_BYTES = 1.5 * 2 ** 20;
 /** etcd's default. Larger transactions would delay other clients, also where they are allowed. */
 const MAX_TXN_OPS = 128;
 const MAX_BATCH_BYTES = 1_000_000;
+/** A plan that uses a write rate for no longer than this stays atomic. Clients commonly time out after 5 s. */
+const MAX_ATOMIC_SECONDS = 3;
 /** Upper bounds of what the encoding adds to a write with its condition, to its lease, and to a transaction with its user. */
 const WRITE_OVERHEAD_BYTES = 40;
 const LEASE_OVERHEAD_BYTES = 12;
@@ -96,14 +99,25 @@ export function planOf(
   const free = Math.max(limits.freeBytes ?? bytes, 0);
   if (bytes > free) throw new TransferError(overQuota, { bytes, free });
   checkPrefixQuotas(steps, limits.prefixQuotas ?? []);
+  const budget = new RateBudget(limits.prefixQuotas, MAX_ATOMIC_SECONDS);
+  const isAtomic =
+    steps.every(({ key, value }) => budget.add(key, value)) && batchesOf(steps, withoutRates(limits)).length <= 1;
+  const ordered = isAtomic ? steps : orderForRoom(steps, limits.prefixQuotas ?? []);
+  const batchLimits = isAtomic ? withoutRates(limits) : limits;
   return {
-    steps,
+    steps: ordered,
     count: countOf(steps),
-    transactions: batchesOf(steps, limits).length,
-    limits,
+    transactions: batchesOf(ordered, batchLimits).length,
+    limits: batchLimits,
     equal: [],
     folders: [],
   };
+}
+
+/** For requests that store nothing, or must not be split. */
+export function withoutRates(limits: Limits): Limits {
+  const { prefixQuotas = [] } = limits;
+  return { ...limits, prefixQuotas: prefixQuotas.map((quota) => ({ ...quota, maxWrites: 0, maxWriteBytes: 0 })) };
 }
 
 /** Of the keys in steps. */
@@ -116,16 +130,18 @@ export function keysOf({ key, source }: Step): readonly Key[] {
   return source === undefined ? [key] : [key, source.key];
 }
 
-/** Groups steps so that the cluster accepts each group as one transaction. */
+/** Groups steps so that the cluster accepts each group as one transaction, and no group uses up a write rate. */
 export function batchesOf<Item extends Sized>(steps: readonly Item[], limits: Limits): Item[][] {
   const maxBytes = Math.min(limits.maxRequestBytes - REQUEST_OVERHEAD_BYTES, MAX_BATCH_BYTES);
+  const budget = new RateBudget(limits.prefixQuotas);
   const batches: Item[][] = [];
   let bytes = Number.POSITIVE_INFINITY;
   let ops = 0;
   for (const step of steps) {
     bytes += sizeOf(step);
     ops += opsOf(step);
-    if (bytes > maxBytes || ops > limits.maxTxnOps) {
+    if (bytes > maxBytes || ops > limits.maxTxnOps || !budget.add(step.key, step.value)) {
+      budget.restart(step.key, step.value);
       batches.push([]);
       [bytes, ops] = [sizeOf(step), opsOf(step)];
     }

@@ -1,6 +1,10 @@
 import { expect, it } from 'vitest';
-import { checkPrefixQuotas } from './prefix-quotas.js';
+import { MemoryStore } from '../testing/memory-store.js';
+import { planImport } from './compare.js';
+import { planMove } from './move.js';
+import { checkPrefixQuotas, orderForRoom } from './prefix-quotas.js';
 import { isRefusal } from './refusals.js';
+import { runPlan } from './run.js';
 
 const FULL = [{ prefix: 'a/', keys: 3, maxKeys: 2, bytes: 100, maxBytes: 100 }];
 const move = (from: string, key: string) => ({ key, value: 'x', source: { key: from, isRemoved: true } });
@@ -19,4 +23,31 @@ it('names the limit that a plan needs', () => {
 
 it('a write that a quota has refused is known to have no effect', () => {
   expect(isRefusal('rpc error: code = FailedPrecondition desc = prefix quota exceeded: "a/" is limited')).toBe(true);
+});
+
+it('frees room first, and refuses writes that would fail half way', () => {
+  const create = { key: 'a/0', value: 'x' };
+  const deletes = ['a/1', 'a/2'].map((key) => ({ key, value: undefined, before: { length: 1 } }));
+  expect(orderForRoom([create, ...deletes], FULL)).toEqual([...deletes, create]);
+  expect(() => orderForRoom([create, deletes[0]!], FULL)).toThrow('--max-keys to at least 3');
+});
+
+it.each([{ maxWrites: 10 }, { maxWriteBytes: 1000 }])('sizes transactions by the rate %o', async (rate) => {
+  const store = new MemoryStore();
+  store.stated = {
+    ...store.stated,
+    prefixQuotas: [{ prefix: 'a/', keys: 0, bytes: 0, maxKeys: 0, maxBytes: 0, ...rate }],
+  };
+  const plan = (prefix: string, length: number) =>
+    planImport(
+      store,
+      Array.from({ length }, (_, line) => ({ key: `${prefix}${line}`, value: 'x'.repeat(96), line })),
+    );
+  expect((await plan('a/', 15)).transactions).toBe(1);
+  expect((await plan('b/', 60)).transactions).toBe(1);
+  expect(await runPlan(store, await plan('a/', 60))).toMatchObject({ ending: 'complete', done: 60 });
+  for (let revision = 2; revision <= store.revision; revision++)
+    expect(store.at(revision).size - store.at(revision - 1).size).toBeLessThanOrEqual(10);
+  const intoItself = await planMove(store, { kind: 'move', sources: [{ folder: 'a/' }], from: 'a/', to: 'a/old/' });
+  expect(intoItself.transactions).toBe(1);
 });

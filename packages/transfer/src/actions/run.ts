@@ -14,6 +14,7 @@ import {
   sizeOf,
   transactionOf,
 } from './plan.js';
+import { freesRoom, isPrefixFull } from './prefix-quotas.js';
 import { exceededLimitOf, isRefusal } from './refusals.js';
 import { type ChangedKey, type DoneStep, type Review, review } from './review.js';
 import { checkLeases, isDenial, trialOf } from './trial.js';
@@ -291,7 +292,9 @@ class Run {
       try {
         await this.#store.write(trialOf(steps, { hasValues: steps === largest }));
       } catch (error) {
-        return this.#shrink(steps, error);
+        // The earlier batches have not made room yet.
+        const mayFitLater = isPrefixFull(error) && freesRoom(batches[0]![0]!);
+        if (!mayFitLater) return this.#shrink(steps, error);
       }
       this.#options.onProgress?.('checking', Math.floor((this.#leftCount * (i + 1)) / trials.length), this.#leftCount);
     }

@@ -4,6 +4,7 @@ import { nameOf } from '../entries.js';
 import { TransferError } from '../messages.js';
 import type { Store, Transaction } from '../store.js';
 import { type ActionOptions, batchesOf, type Limits, type Step, transactionOf } from './plan.js';
+import { isPrefixFull } from './prefix-quotas.js';
 import { isServerError } from './refusals.js';
 
 /** No key has it as its modification revision. */
@@ -46,6 +47,7 @@ export async function checkLeases(
       return false;
     } catch (error) {
       if (isDenial(error)) return true;
+      if (isPrefixFull(error)) return false;
       throw error;
     }
   };

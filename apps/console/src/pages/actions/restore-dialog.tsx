@@ -1,6 +1,6 @@
-import { planRestore, type Selected } from '@kontiki/transfer';
+import { planRestore, type RestorePlan, type Selected } from '@kontiki/transfer';
 import type { JSX } from 'preact';
-import { useRef, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import { t } from '../../i18n/index.js';
 import { useSession } from '../../session/session.js';
 import { Check } from '../../ui/check.js';
@@ -23,15 +23,14 @@ export function RestoreDialog({ selection, revision, ...props }: RestoreDialogPr
   const { transferStore } = useSession();
   const [deletesLater, setDeletesLater] = useState(false);
   const [dropsEndedLeases, setDropsEndedLeases] = useState(false);
+  // The boxes stay while a plan is made, and if it is refused: deleting the later keys can make room in a full prefix.
+  const [{ later, expired }, onCompared] = useState<Pick<RestorePlan, 'later' | 'expired'>>({ later: 0, expired: [] });
   const planning = usePlan(
-    (options) => planRestore(transferStore, { selection, revision, deletesLater, dropsEndedLeases }, options),
+    (options) =>
+      planRestore(transferStore, { selection, revision, deletesLater, dropsEndedLeases }, { ...options, onCompared }),
     [deletesLater, dropsEndedLeases],
   );
   const { result: plan } = planning;
-  // The boxes stay while the plan for their new state is made.
-  const last = useRef(plan);
-  last.current = plan ?? last.current;
-  const { later = 0, expired = [] } = last.current ?? {};
   const subject = subjectOf(selection);
   const action = t('restore.count', { count: plan?.count ?? 0 });
   return (

@@ -82,8 +82,9 @@ export async function restoreIntoCluster(invocation: Invocation): Promise<void> 
     }
     const bar = await openProgress(host, 'write');
     const touchedKeys = findTouchedKeys.bind(undefined, session, systemClock);
-    const limits = withRateDelay(limited, await listQuotas(session, limited));
-    const conflicts = await applyUndo({ ...options, limits, ttlOf, touchedKeys, onProgress: bar.update }, wanted, plan)
+    const quotas = await listQuotas(session, limited);
+    const writing = { ...options, quotas, limits: withRateDelay(limited, quotas) };
+    const conflicts = await applyUndo({ ...writing, ttlOf, touchedKeys, onProgress: bar.update }, wanted, plan)
       .finally(() => bar.close())
       .catch((error: Error) => {
         throw new Exit(ExitCode.Error, `${error.message}: a part may be written; the same command continues`, {

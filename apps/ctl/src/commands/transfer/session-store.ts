@@ -27,12 +27,7 @@ export function storeOf({ session, settings, limited }: Connected, flags: Flags)
         maxRequestBytes: maxBytes && Math.min(maxBytes, settings.maxRequestBytes),
         maxTxnOps: limit('max-txn-ops'),
         freeBytes: status !== undefined && status.dbSizeQuota > 0 ? status.dbSizeQuota - status.dbSizeInUse : undefined,
-        prefixQuotas: quotas.map(({ quota, keys, bytes }) => ({
-          ...quota!,
-          prefix: toLatin1(quota!.prefix),
-          keys,
-          bytes,
-        })),
+        prefixQuotas: quotas,
         isRestricted: auth?.enabled !== false && !('username' in credentials && credentials.username === 'root'),
       };
     },
