@@ -43,7 +43,7 @@ async function share(cluster: SimulatedCluster, voters: number, flag: string) {
   const { call } = await connect(machines[0]);
   await call(QUOTAS.set, { quota: { prefix, maxKeys: 10 } });
   for (const name of ['root', 'a', 'b']) {
-    const perm = { permType: 2, key: fromLatin1(`${name}/`), rangeEnd: fromLatin1(`${name}0`) };
+    const perm = { permType: 2 as const, key: fromLatin1(`${name}/`), rangeEnd: fromLatin1(`${name}0`) };
     await call(AUTH.userAdd, { name, password: name });
     await call(AUTH.roleAdd, { name });
     await call(AUTH.roleGrantPermission, { name, perm });

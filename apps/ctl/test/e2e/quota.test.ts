@@ -89,11 +89,11 @@ it('an import that would exceed a quota writes nothing, and imports and restores
   await ctl('quota set a/ --max-keys 130');
   expect(await ctl(`kv import ${file} --prefix a/ --command-timeout 5s`)).toContain('Wrote 130 keys');
 
-  await ctl(`backup run --once --to ${rig.directory}/backups`);
+  await rig.shell(`kontikictl backup run --once --to ${rig.directory}/backups`);
   await ctl('del a/k1 --prefix');
   await ctl('quota set a/ --max-writes 30');
-  const restore = `backup restore --from ${rig.directory}/backups --prefix a/ --into-cluster`;
-  await ctl(`${restore} ${/--plan .*/.exec(await ctl(`${restore} --at latest`))![0]}`);
+  const restore = `kontikictl backup restore --from ${rig.directory}/backups --prefix a/ --into-cluster`;
+  await rig.shell(`${restore} ${/--plan .*/.exec(await rig.shell(`${restore} --at latest`))![0]}`);
   const revisions = (await ctl('get a/k1 --prefix -w json')).match(/"mod_revision":\d+/g);
   expect(new Set(revisions).size).toBeGreaterThan(1);
 });
