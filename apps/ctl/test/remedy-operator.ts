@@ -36,7 +36,7 @@ const COMMANDS: readonly RegExp[] = [
   /Run this only if you want all that remain/,
   /Give m\d that data/,
   /List the kept members|Promote it(?: when it has caught up)?|Remove it/,
-  /Store (?:that address|the new one)/,
+  /Store (?:that address|the new one|the peer URL at which the other servers reach m\d)/,
   /Clear the alarm|Clear any alarm that was restored with the copy/,
   /See which keys and which history take the space|Discard the history|Release the unused space/,
   /See what fills the prefix|Delete them|Raise the quota/,

@@ -308,3 +308,39 @@ it('advises no restart while members run on deleted files', () => {
   const { findings } = diagnoseWith({ all: { trouble: ['files_lost'], hasLeader: false, isLeader: false } });
   expect(findings).toMatchObject([{ rule: 'files-lost', severity: 'critical' }]);
 });
+
+it('shows warnings and differing settings, which need no action by themselves', () => {
+  const logged = (message: string) => ({ message, fields: {}, count: 2, ageMs: 5 });
+  const warnings = [logged('slow fdatasync'), logged('rejected connection on peer endpoint')];
+  const a = reporting({ warnings, comparableSettings: { equal: '1', other: '1', newer: '1' } });
+  const diagnosis = diagnoseWith({ a, b: reporting({ comparableSettings: { equal: '1', other: '2' } }) });
+  expect(needsAction(diagnosis)).toBe(false);
+  expect(diagnosis.warnings).toMatchObject([{ member: 'a', message: 'slow fdatasync', count: 2 }]);
+  expect(diagnosis.settingDifferences).toEqual([
+    {
+      name: 'other',
+      values: [
+        { value: '1', members: ['a'] },
+        { value: '2', members: ['b'] },
+      ],
+    },
+  ]);
+  expect(diagnoseWith({ all: withoutC, a }).warnings).toHaveLength(2);
+});
+
+it('names keys of the configuration file to members that ignore flags', () => {
+  const [all, file] = [{ ...full, kontikiVersion: '0.3.0' }, { configFile: '/etc/k.yml' }];
+  const remedy = remedyOf({ all: { ...all, ...file } });
+  expect(remedy).toMatch(/auto-compaction-retention: 1h.*a: \/etc\/k.yml/);
+  expect(remedy).not.toMatch(/--auto-compaction|--quota/);
+  expect(remedyOf({ all, b: file })).toMatch(/--auto-compaction-retention=1h.*\(b: \/etc\/k.yml\)/);
+});
+
+it('lets no server of another machine join through localhost', () => {
+  const single = (i: number): Change => ({
+    clusterId: String(i),
+    members: [{ ...members[i]!, peerUrls: ['http://localhost:2380'] }],
+  });
+  const [finding] = diagnoseWith({ a: single(0), b: single(1), c: down }, ['a', 'b']).findings;
+  expect(JSON.stringify(finding)).toMatch(/member update a --peer-urls=NEW_PEER_URL.*--listen-peer-urls.*member add/);
+});

@@ -1,6 +1,8 @@
 import { type Cluster, clustersOf, type Member } from './clusters.js';
+import { forConfigFiles } from './config-file-advice.js';
 import type { Facts } from './facts.js';
 import type { Diagnosis, Finding } from './finding.js';
+import { settingDifferencesOf, unreadWarningsOf, warningsOf } from './member-reports.js';
 import { checkAddresses } from './rules/addresses.js';
 import { checkAuditLogs } from './rules/audit-log.js';
 import { checkAvailability } from './rules/availability.js';
@@ -42,6 +44,7 @@ export function diagnose(facts: Facts): Diagnosis {
     ...(only === undefined ? [] : checkCluster(only)),
     ...checkEndpoints(facts, clusters),
   ];
+  const running = clusters.flatMap((cluster) => cluster.running);
   const reason = clusters.length === 0 ? 'no member responds' : 'the servers are not one cluster';
   return {
     members: clusters
@@ -53,8 +56,12 @@ export function diagnose(facts: Facts): Diagnosis {
         endpoint: member.server?.url ?? member.clientUrls[0] ?? '',
         version: member.server === undefined ? '' : versionOf(member.server),
       })),
-    findings: findings.sort((a, b) => SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity)),
+    findings: findings
+      .map((finding) => forConfigFiles(finding, running))
+      .sort((a, b) => SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity)),
     unchecked: only === undefined ? [`Quorum, data and performance: ${reason}.`] : [...uncheckedOf(only)],
+    warnings: clusters.flatMap(warningsOf),
+    settingDifferences: settingDifferencesOf(running),
   };
 }
 
@@ -110,6 +117,11 @@ function* uncheckedOf({ members, running, hasList }: Cluster): Iterable<string> 
       running.filter(({ server: { report } }) => report !== undefined && report.settings === undefined),
       'a member reports them only while it serves clients, and with authentication only to root',
     ],
+    [
+      'The warnings and differing settings',
+      running.filter(({ server: { report } }) => report && !report.settings && !report.warnings && !report.peerErrors),
+      'they need the role root, and a password is sent only to members that are named in --endpoints',
+    ],
     ['The peer URL', running.filter(({ peers }) => peers.some(({ failure }) => failure)), 'no response from here'],
     [
       'The data',
@@ -118,4 +130,5 @@ function* uncheckedOf({ members, running, hasList }: Cluster): Iterable<string> 
     ],
   ];
   for (const [what, affected, why] of gaps) if (affected.length > 0) yield `${what} of ${labels(affected)}: ${why}.`;
+  yield* unreadWarningsOf(running);
 }

@@ -81,6 +81,21 @@ export interface SelfReport extends Optional<RootReport> {
   readonly refusedPeers: readonly { readonly id: string; readonly reason: string }[];
   readonly identity?: string;
   readonly identityConflicts?: readonly IdentityConflict[];
+  /** No login is possible there, so it takes a password with the request for its report. */
+  readonly acceptsPassword?: boolean;
+  /** What a member that has not joined its cluster tells instead of its warnings. */
+  readonly peerErrors?: readonly string[] | undefined;
+}
+
+/** A line of a member's log, and its repetitions. */
+export interface LoggedWarning {
+  readonly message: string;
+  readonly fields: Readonly<Record<string, string>>;
+  readonly count: number;
+  /** Time since the latest one. */
+  readonly ageMs: number;
+  /** Absent unless the member knows whether the cause still exists. */
+  readonly state?: 'current' | 'ended' | undefined;
 }
 
 /** A server with another cluster identity, as it has described itself to a member. */
@@ -93,6 +108,10 @@ export interface IdentityConflict extends Optional<{ revision: number; keys: num
 interface RootReport {
   auditLog: AuditLogUsage;
   settings: ReportedSettings;
+  /** The latest first. */
+  warnings: readonly LoggedWarning[];
+  comparableSettings: Readonly<Record<string, string>>;
+  configFile: string;
   troubleReasons: Readonly<Record<string, string>>;
   sizes: { readonly liveBytes: number; readonly historyBytes: number };
 }
@@ -174,6 +193,7 @@ interface ProcessFacts {
   /** From its report, or else from its command line. */
   configuredPeerUrls: string;
   forcesNewCluster: boolean;
+  configFile: string;
   /** Why its status or its member list could not be read. */
   callError: string;
   /** The server's response to wrong credentials. */

@@ -1,3 +1,5 @@
+import type { LoggedWarning } from './facts.js';
+
 export interface Finding {
   /** A stable name for programs. */
   readonly rule: string;
@@ -39,4 +41,17 @@ export interface Diagnosis {
   readonly findings: readonly Finding[];
   /** What could not be checked, and why. */
   readonly unchecked: readonly string[];
+  readonly warnings: readonly MemberWarning[];
+  readonly settingDifferences: readonly SettingDifference[];
+}
+
+export interface MemberWarning extends LoggedWarning {
+  /** Its name, or else its id. */
+  readonly member: string;
+  readonly memberId: string;
+}
+
+export interface SettingDifference {
+  readonly name: string;
+  readonly values: readonly { readonly value: string; readonly members: readonly string[] }[];
 }

@@ -1,8 +1,10 @@
 import { type Diagnosis, type Finding, UNFINISHED_REPLACEMENT } from '@kontiki/diagnosis';
 import { forCell } from '../text.js';
+import { memberReportLines } from './member-report-lines.js';
 
 /** The report of `doctor` for people. */
-export function diagnosisLines({ members, findings, unchecked }: Diagnosis): readonly string[] {
+export function diagnosisLines(diagnosis: Diagnosis): readonly string[] {
+  const { members, findings, unchecked, warnings } = diagnosis;
   const rows = [
     ['MEMBER', 'ID', 'STATE', 'ENDPOINT', 'VERSION'],
     ...members.map(({ name, id, state, endpoint, version }) =>
@@ -18,10 +20,13 @@ export function diagnosisLines({ members, findings, unchecked }: Diagnosis): rea
   );
   const count = findings.filter(({ severity }) => severity !== 'advice').length;
   const good = unchecked.length === 0 ? 'No problems found.' : 'No problems found in what could be checked.';
-  const closing = findings.some(({ rule }) => rule === 'ca-replacement') ? UNFINISHED_REPLACEMENT : good;
+  const verdict = findings.some(({ rule }) => rule === 'ca-replacement') ? UNFINISHED_REPLACEMENT : good;
+  const isUnresolved = warnings.some(({ state }) => state === 'current');
+  const closing = isUnresolved ? 'Members warn of a problem: see the lines marked UNRESOLVED.' : verdict;
   return [
     ...(members.length === 0 ? [] : [...table, '']),
     ...findings.flatMap(findingLines),
+    ...memberReportLines(diagnosis),
     ...(unchecked.length === 0 ? [] : ['Not checked:', ...unchecked.map((text) => `  - ${text}`), '']),
     count === 0 ? closing : `${count} ${count === 1 ? 'problem needs' : 'problems need'} action.`,
   ].map(forCell);

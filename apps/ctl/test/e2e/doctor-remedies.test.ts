@@ -1,5 +1,5 @@
 /** Each case breaks a cluster and follows the printed remedy. Neighbouring cases look alike, but need opposite remedies. */
-import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { freePorts } from '@kontiki-tools/harness';
 import { expect, it, vi } from 'vitest';
 import { runInProcess } from '../in-process.js';
@@ -214,13 +214,16 @@ const CASES: readonly Case[] = [
     async breakCluster(rig) {
       await bootstrap(rig, ['m1'], { config: 'new', deleted: '1' });
       await rig.ctl('m1', 'del', 'deleted');
+      // As after a first start with defaults, the stored peer URL does not lead to it.
+      const [id] = (await rig.ctl('m1', 'member', 'list')).split(',');
+      await rig.ctl('m1', 'member', 'update', id!, `--peer-urls=${rig.member('m3').peerUrl}`);
       await rig.member('m1').stop();
       await rig.start(['m1'], '--force-new-cluster');
       await bootstrap(rig, ['m2'], { config: 'old', deleted: '1', missing: '1' });
       const [, lease] = (await rig.ctl('m2', 'lease', 'grant', '600')).split(' ');
       await rig.ctl('m2', 'put', 'lock', 'holder', `--lease=${lease}`);
       return {
-        conditions: /do not keep cluster 2/,
+        conditions: /do not keep cluster 2|you keep cluster 1/,
         subject: 'm2',
         values: { KEPT_ENDPOINT: rig.member('m1').clientUrl },
         review(preview, file) {
@@ -308,11 +311,37 @@ const CASES: readonly Case[] = [
   {
     title: 'history nearly fills the quota',
     rule: 'quota-nearly-full',
-    breakCluster: (rig) => nearlyFill(rig, () => '0'),
+    async breakCluster(rig) {
+      await nearlyFill(rig, () => '0');
+      const [member, file] = [rig.member('m1'), `${rig.directory}/config.yml`];
+      const restartWith = async (path: string, ...lines: readonly string[]): Promise<void> => {
+        appendFileSync(path, `${lines.join('\n')}\n`);
+        await member.stop();
+        await rig.start(['m1'], `--config-file=${file}`);
+      };
+      await restartWith(
+        file,
+        ...['name: m1', `data-dir: ${member.dataDirectory}`, 'quota-backend-bytes: 8000000'],
+        ...['listen', 'advertise'].map((each) => `${each}-client-urls: ${member.clientUrl}`),
+        ...['listen', 'initial-advertise'].map((each) => `${each}-peer-urls: ${member.peerUrl}`),
+      );
+      const lines: string[] = [];
+      return {
+        actions: [
+          [/Start the members with "(.*)", unless a client compacts/, (line) => lines.push(line)],
+          [/A member with a configuration file ignores flags .* \(m1: (.*)\)/, (path) => restartWith(path, ...lines)],
+        ],
+      };
+    },
     says: /full of uncompacted history/,
     keys: { config: 'new' },
     voters: 1,
-    check: expectRoom,
+    async check(rig) {
+      await expectRoom(rig);
+      expect(await (await fetch(`${rig.member('m1').clientUrl}/self-report`)).text()).toContain(
+        '"autoCompaction":true',
+      );
+    },
   },
   {
     title: 'current keys nearly fill the quota',

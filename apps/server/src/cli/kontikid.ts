@@ -1,9 +1,10 @@
 import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { checkBootstrap, KONTIKI_VERSION } from '@kontiki/cluster';
 import { openLogger, type ServerLogger } from '@kontiki/daemon/log';
 import { errorText, SystemdNotifier, shutDownOnSignal } from '@kontiki/daemon/process';
 import { MemberRemovedError } from '@kontiki/datadir';
-import { type ProcessSignals, readSmallFileSync, systemResolver } from '@kontiki/std/node';
+import { type ProcessSignals, readSmallFileSync, systemClock, systemResolver } from '@kontiki/std/node';
 import { auditCommand } from '../audit/command.js';
 import { MAX_CONFIG_BYTES } from '../config/file.js';
 import { configFileHint } from '../config/ignored-settings.js';
@@ -11,6 +12,7 @@ import type { ServerOptions } from '../config/options.js';
 import { findConfigFile, parseCommandLine } from '../config/parse.js';
 import { availableMemoryBytes } from '../member/process-memory.js';
 import { kontikictlCommand } from '../observability/kontikictl-command.js';
+import { RecordingLogger } from '../observability/recording-logger.js';
 import { Server } from '../server/server.js';
 import { START_GRACE_MS, Supervisor } from '../server/supervisor.js';
 import { closeDebugger } from './close-debugger.js';
@@ -58,7 +60,8 @@ export async function kontikid(signals: ProcessSignals): Promise<void> {
   const isOnTerminal = parsed.hasDefaultLog && process.stderr.isTTY;
   let logger: ServerLogger;
   try {
-    logger = openLogger({ ...parsed.options.logging, ...(isOnTerminal && { format: 'terminal' }) });
+    const log = openLogger({ ...parsed.options.logging, ...(isOnTerminal && { format: 'terminal' }) });
+    logger = new RecordingLogger(log, systemClock);
   } catch (error) {
     return exitWithUsageError((error as Error).message);
   }
@@ -75,7 +78,11 @@ export async function kontikid(signals: ProcessSignals): Promise<void> {
   };
 
   const { memoryBudgetBytes = availableMemoryBytes() } = parsed.options.limits;
-  const options = { ...parsed.options, limits: { ...parsed.options.limits, memoryBudgetBytes } };
+  const options = {
+    ...parsed.options,
+    configFile: configFile && resolve(configFile),
+    limits: { ...parsed.options.limits, memoryBudgetBytes },
+  };
   configureHeap(memoryBudgetBytes);
 
   if (isPod) {

@@ -24,6 +24,8 @@ export interface ServerOptions {
   readonly profiles?: boolean;
   /** `undefined` if requests are not traced. */
   readonly tracing?: TracingOptions | undefined;
+  /** The file from which these options were read, for the advice of `kontikictl doctor`. */
+  readonly configFile?: string | undefined;
   readonly featureGates: ReadonlyMap<FeatureGate | StageGate, boolean>;
 }
 

@@ -109,6 +109,16 @@ export class UserAuthentication {
   }
 
   /**
+   * Whether the user has the role root, by this member's own data, which may be outdated. It issues no token.
+   * @throws AuthError NOT_ENABLED, AUTHENTICATION_FAILED, TRY_LATER
+   */
+  async isRootPassword(name: string, password: string, address: string, isAbandoned: () => boolean): Promise<boolean> {
+    const { auth } = this.#options;
+    const { revision } = await this.#authenticator.authenticate(name, password, address, isAbandoned);
+    return revision === auth.revision && auth.user(name).roles.includes('root');
+  }
+
+  /**
    * Handles all requests about users and roles. Replaces passwords by their hashes, so that they are never written to
    * the log.
    */

@@ -2,7 +2,8 @@ import { existsSync } from 'node:fs';
 import { checkBootstrap } from '@kontiki/cluster';
 import { openLogger, type ServerLogger } from '@kontiki/daemon/log';
 import { Deferred, noopLogger } from '@kontiki/std';
-import { stayAlive, systemResolver } from '@kontiki/std/node';
+import { stayAlive, systemClock, systemResolver } from '@kontiki/std/node';
+import { RecordingLogger } from '../observability/recording-logger.js';
 import { type BoundUrls, keepBoundPorts } from '../server/bound-ports.js';
 import { type ListenAddresses, Server } from '../server/server.js';
 import { Supervisor } from '../server/supervisor.js';
@@ -21,7 +22,7 @@ export async function startMember(options: MemberOptions): Promise<Member> {
   const { dataDirectory, walDirectory = `${dataDirectory}/member/wal` } = parsed.member;
   const problem = existsSync(walDirectory) ? undefined : await checkBootstrap(parsed, systemResolver.address);
   if (problem !== undefined) throw new MemberOptionsError(problem);
-  const logger = openMemberLogger(options, parsed.logging);
+  const logger = new RecordingLogger(openMemberLogger(options, parsed.logging), systemClock);
   for (const { message, fields } of warnings) logger.named('config').warn(message, fields);
   const listening = new Deferred<ListenAddresses>();
   let next = parsed;

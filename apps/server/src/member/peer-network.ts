@@ -77,6 +77,12 @@ export class PeerNetwork {
     return transport;
   }
 
+  /** How long raft's streams to and from this peer have been open; `undefined` if they are not. */
+  connectedMs(id: bigint): number | undefined {
+    const sinceMs = this.#transport?.activeSince(id);
+    return sinceMs === undefined ? undefined : systemClock.monotonic() - sinceMs;
+  }
+
   /** @see Dialer.requireName */
   requireName(name: string): void {
     this.#dialer.requireName(name);

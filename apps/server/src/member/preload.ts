@@ -13,7 +13,7 @@ import { createSnapshotBuilder } from '../storage/snapshot-worker-pool.js';
 import type { Tracing } from '../tracing/tracing.js';
 import type { MemberDependencies } from './dependencies.js';
 import { readInitialRootPassword } from './initial-root.js';
-import { readTokenKeys } from './token-keys.js';
+import { readTokenKeys, tokenKeyIdOf } from './token-keys.js';
 
 export interface PreloadedModules extends Pick<MemberDependencies, 'jwt' | 'streamSnapshot' | 'createGrpcEngine'> {
   /** `undefined` without `--initial-root-password-file`. */
@@ -24,6 +24,8 @@ export interface PreloadedModules extends Pick<MemberDependencies, 'jwt' | 'stre
   readonly tracing: Tracing | undefined;
   /** `undefined` without `--enable-pprof`. */
   readonly profiles: Profiles | undefined;
+  /** Absent if tokens are not signed. */
+  readonly tokenKeyId?: string;
   /** Empty if the console is off or was not built. */
   readonly consoleFiles: ConsoleFiles;
 }
@@ -36,7 +38,7 @@ export async function preloadModules(options: ServerOptions, logger: ServerLogge
     discover: await loadDiscovery(options, logger),
     tracing: await loadTracing(options, logger),
     profiles: options.profiles ? await (await import('@kontiki/daemon/profiling')).openProfiles() : undefined,
-    jwt: await openTokens(options),
+    ...(await openTokens(options)),
     streamSnapshot: createSnapshotBuilder(systemClock),
     consoleFiles: options.listening.console === 'off' ? new Map() : await loadConsoleFiles(),
   };
@@ -74,15 +76,18 @@ async function loadDiscovery(options: ServerOptions, logger: ServerLogger): Prom
   return () => discoverCluster(discovery, options, logger.named('discovery'));
 }
 
-/** @returns `undefined` if tokens are not signed. @throws Error that names the file */
-async function openTokens({ auth: { jwt }, tls }: ServerOptions): Promise<JwtTokens | undefined> {
-  if (jwt === undefined) return undefined;
+/** @throws Error that names the file */
+async function openTokens({
+  auth: { jwt },
+  tls,
+}: ServerOptions): Promise<Pick<PreloadedModules, 'jwt' | 'tokenKeyId'>> {
+  if (jwt === undefined) return { jwt };
   const { algorithm, ttlSeconds } = jwt;
   const keys = await readTokenKeys(jwt, tls.readableKeys);
   try {
     const tokens = new JwtTokens({ clock: systemClock, algorithm, ttlSeconds, ...keys });
     await tokens.loaded();
-    return tokens;
+    return { jwt: tokens, tokenKeyId: await tokenKeyIdOf(algorithm, keys) };
   } catch (error) {
     throw new Error(`the keys of --auth-token cannot be used: ${(error as Error).message}`, { cause: error });
   }

@@ -1,3 +1,5 @@
+import { createPublicKey, pbkdf2 } from 'node:crypto';
+import { promisify } from 'node:util';
 import { checkPermissions, privateKeyOf, publicKeyOf, readBytes, readPemFile } from '@kontiki/daemon/tls';
 import type { JwtOptions } from '../config/options.js';
 
@@ -18,4 +20,20 @@ export async function readTokenKeys(
     ...(privateKeyFile !== undefined && { privateKey: privateKeyOf(await readPemFile(privateKeyFile)) }),
     ...(publicKeyFile !== undefined && { publicKey: publicKeyOf(await readPemFile(publicKeyFile)) }),
   };
+}
+
+/**
+ * Equal on members that accept each other's tokens. Releases compare it, so its derivation must not change. That of a
+ * shared secret is slow, so that it helps less with guessing than any token does.
+ */
+export async function tokenKeyIdOf(
+  algorithm: JwtOptions['algorithm'],
+  { publicKey, privateKey }: Awaited<ReturnType<typeof readTokenKeys>>,
+): Promise<string> {
+  const isShared = algorithm.startsWith('HS');
+  const key = isShared
+    ? privateKey!
+    : createPublicKey(publicKey ?? privateKey!).export({ type: 'spki', format: 'der' });
+  const digest = await promisify(pbkdf2)(key, 'kontiki token key', isShared ? 50_000 : 1, 4, 'sha256');
+  return `${algorithm} ${digest.toString('hex')}`;
 }

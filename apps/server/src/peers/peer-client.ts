@@ -156,7 +156,7 @@ export class PeerClient {
   async text(
     peerUrls: readonly string[],
     path: string,
-    limits: Pick<PeerHttpRequest, 'timeoutMs' | 'maxBytes'>,
+    limits: Pick<PeerHttpRequest, 'timeoutMs' | 'maxBytes' | 'signal'> & { readonly repeatable?: boolean },
   ): Promise<string | undefined> {
     const request = { method: 'GET', path, headers: this.#headers(), repeatable: true, ...limits } as const;
     const response = await this.#http.call(peerUrls, request);

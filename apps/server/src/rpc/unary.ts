@@ -11,6 +11,7 @@ import { toRpcError } from './errors.js';
 import { GrpcCall } from './grpc-call.js';
 import { type Check, checksOf, type Interceptor, runChecks } from './interceptors.js';
 import type { MethodMetrics, RpcMetrics } from './metrics.js';
+import type { RefusalLog } from './refusal-log.js';
 import type { FastPath, OutgoingMessage, UnaryCall, UnaryHandler } from './service.js';
 import type { SlowRequestLog } from './slow-request-log.js';
 
@@ -21,6 +22,7 @@ export interface UnaryOptions {
   readonly interceptors: readonly Interceptor[];
   readonly metrics: RpcMetrics;
   readonly slowRequests: SlowRequestLog;
+  readonly refusals?: RefusalLog;
   /** Trailers of errors, by their text: they name the limit that a request exceeds. */
   readonly errorTrailers?: ReadonlyMap<string, Readonly<Record<string, string>>>;
   readonly clock: Clock;
@@ -46,6 +48,7 @@ export function unary(
     metrics,
     counts: metrics.of(method),
     slowRequests,
+    refusals: options.refusals,
     errorTrailers,
     clock,
   };
@@ -64,6 +67,7 @@ interface UnaryMethodContext {
   readonly metrics: RpcMetrics;
   readonly counts: MethodMetrics;
   readonly slowRequests: SlowRequestLog;
+  readonly refusals: RefusalLog | undefined;
   readonly errorTrailers: UnaryOptions['errorTrailers'];
   readonly clock: Clock;
 }
@@ -204,6 +208,7 @@ class GrpcUnaryCall extends GrpcCall implements UnaryCall {
     this.#hasFailed = true;
     const { code, message } = toRpcError(error);
     if (error instanceof AppliedOverQuotaError) this.executed(error.reply.header?.revision ?? 0, error.reply, code);
+    this.#method.refusals?.record(error, message, this.#method.method.path, this.#raw.peer);
     this.#raw.fail(code, message, this.#method.errorTrailers?.get(message));
     const tookMs = this.#finished(code, undefined);
     if (this.#isSlow(tookMs)) this.#logSlow(tookMs, 0, undefined);

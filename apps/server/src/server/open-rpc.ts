@@ -23,6 +23,7 @@ import {
 } from '../rpc/interceptors.js';
 import { refuseOutOfService } from '../rpc/out-of-service.js';
 import { RecentRevisions } from '../rpc/recent-revisions.js';
+import { RefusalLog } from '../rpc/refusal-log.js';
 import { requireLeader } from '../rpc/require-leader.js';
 import { createRpcServer, type RpcServer } from '../rpc/server.js';
 import { createServices, RPC_OVERHEAD_BYTES } from '../rpc/services.js';
@@ -118,6 +119,7 @@ export function openRpc(
       logger: logger.named('rpc/slow-calls'),
       slowest,
     }),
+    refusals: new RefusalLog(clock, logger.named('rpc')),
     errorTrailers: limitTrailersOf(clientLimitsOf(options)),
     maxReceiveBytes: maxReceiveBytes(options),
     maxConcurrentStreams: options.limits.maxConcurrentStreams,

@@ -5,13 +5,11 @@ import { rpc as messages } from '@kontiki/proto';
 import { systemClock } from '@kontiki/std/node';
 import { createAuditSearch } from '../audit/search.js';
 import { clientLimitsOf } from '../config/client-limits.js';
-import { reportedSettingsOf } from '../config/reported-settings.js';
 import { ActivityRecorder } from '../console/activity.js';
 import { consoleRoutes } from '../console/routes.js';
 import { gatewayRoutes, maxJsonBytes } from '../gateway/gateway.js';
 import { limitsHandler } from '../http/limits.js';
 import { clientRoutes } from '../http/routes.js';
-import { selfReportHandler } from '../http/self-report.js';
 import type { PreloadedModules } from '../member/preload.js';
 import { sharesOf } from '../memory/shares.js';
 import { logServing } from '../observability/events.js';
@@ -48,13 +46,12 @@ export function listenersOf({ tls, frontends }: Network, { peerNetwork, routes }
   };
 }
 
-/** Serves gRPC and, on the same addresses or on their own, HTTP with the JSON gateway. @param optional  routes of parts that are not always on */
+/** Serves gRPC and, on the same addresses or on their own, HTTP with the JSON gateway. @param further  routes of other parts */
 export function serveClients(
   { options, logger }: StartContext,
   { tls, listeners, frontends }: Network,
-  { peerNetwork: { refusedPeers } }: PeerSide,
-  { member, rpc: { server: rpc, scheduler, logs, auditLog }, gate, endpoints }: ServingMember,
-  optional: Routes,
+  { member, rpc: { server: rpc }, gate, endpoints }: ServingMember,
+  further: Routes,
 ): void {
   const { corsOrigins, hostWhitelist, pageGuard, jsonGateway, clientHttpUrls } = options.listening;
   const shares = sharesOf(options.limits.memoryBudgetBytes);
@@ -71,16 +68,6 @@ export function serveClients(
     });
   const maxBodyBytes = maxJsonBytes(maxReceiveBytes(options));
   const limits = receiveLimitsOf(shares, maxBodyBytes);
-  const selfReport = selfReportHandler({
-    member,
-    settings: reportedSettingsOf(options),
-    refusedPeers,
-    gate,
-    authorizer: logs.authorizer,
-    scheduler,
-    auditLog,
-    clock: systemClock,
-  });
   const http = frontends.openHttp({
     limits: {
       maxTotalBodyBytes: limits.maxReceivedBytesOfAll,
@@ -90,9 +77,8 @@ export function serveClients(
     routes: new Map([
       ...clientRoutes(endpoints),
       ['/limits', limitsHandler(clientLimitsOf(options))],
-      ['/self-report', selfReport],
       ...(jsonGateway ? gateway() : []),
-      ...optional,
+      ...further,
     ]),
     access: { corsOrigins, hostWhitelist },
     guard:

@@ -5,6 +5,7 @@
 import type { Routes } from '@kontiki/daemon/http';
 import type { ServerLogger } from '@kontiki/daemon/log';
 import { CleanupStack } from '@kontiki/daemon/process';
+import { systemClock } from '@kontiki/std/node';
 import type { ServerOptions } from '../config/options.js';
 import type { LocalMember } from '../member/local-member.js';
 import { preloadModules } from '../member/preload.js';
@@ -12,9 +13,11 @@ import { systemPorts } from '../member/system-ports.js';
 import type { Parts } from '../member-parts.js';
 import { logStart } from '../observability/events.js';
 import { createMetrics } from '../observability/metrics.js';
+import { RecordingLogger } from '../observability/recording-logger.js';
 import { routesBehindGate } from './behind-gate.js';
 import { advertiseBoundPorts, type BoundUrls } from './bound-ports.js';
 import { checkFilePermissions, openPeerNetwork, openTlsAndListeners } from './open-network.js';
+import { openSelfReport } from './open-self-report.js';
 import { listenersOf, openConsole, serveClients } from './serve.js';
 import { startServingMember } from './serving-member.js';
 import type { StartContext } from './start-context.js';
@@ -76,9 +79,11 @@ interface RouteOptions {
 /** {@link Server.start} for callers that work with the member. */
 export async function startServer(
   given: ServerOptions,
-  logger: ServerLogger,
+  log: ServerLogger,
   { onListening, signal, peerRoutes, mapMetricsRoutes = (routes) => routes }: StartOptions & RouteOptions,
 ): Promise<StartedServer> {
+  // A caller that logs warnings about the configuration has begun to record already.
+  const logger = log instanceof RecordingLogger ? log : new RecordingLogger(log, systemClock);
   const stopSteps = new CleanupStack();
   try {
     logStart(given, logger.named('server'));
@@ -115,7 +120,14 @@ export async function startServer(
     const serving = await startServingMember(context, ports, listeners, signal);
     const { member, gate, ready } = serving;
     const page = routesBehindGate(gate, await openConsole(context, serving, peerSide, modules));
-    serveClients(context, network, peerSide, serving, new Map([...(modules.profiles?.routes ?? []), ...page]));
+    const sources = { warnings: logger.warnings, tokenKeyId: modules.tokenKeyId };
+    const report = openSelfReport(context, network, peerSide, serving, sources);
+    serveClients(
+      context,
+      network,
+      serving,
+      new Map([['/self-report', report], ...(modules.profiles?.routes ?? []), ...page]),
+    );
     return {
       member,
       failed: member.failed,

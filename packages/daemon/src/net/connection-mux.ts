@@ -248,6 +248,13 @@ export class ConnectionMux {
     const { grpc, http } = this.#protocols;
     const handler = protocol === 'http2' ? grpc : protocol === 'http1' ? http : undefined;
     if (handler === undefined || (protocol !== 'http1' && protocol !== 'http2')) {
+      if (protocol === 'tls' && !security.secure) {
+        const fields = {
+          'remote-addr': remoteAddressOf(socket),
+          error: 'got a TLS handshake, but this address has no TLS',
+        };
+        this.#warnRateLimited(`rejected connection on ${this.#side} endpoint`, fields, MAX_REJECTIONS_LOGGED);
+      }
       socket.destroy();
       return;
     }

@@ -2,9 +2,8 @@ import { type Cluster, differ, isSameProcess, type Member, type RunningMember } 
 import { ctlStep } from '../command.js';
 import type { Finding, Step } from '../finding.js';
 import { DIFFERENT_DATA_GUIDE } from './data-steps.js';
-import { bestServer, failuresOf, holdingsOf, labels } from './text.js';
+import { bestServer, failuresOf, holdingsOf, LOOPBACK_URL, labels } from './text.js';
 
-const LOOPBACK_URL = /^unixs?:|^https?:\/\/(?:localhost|127\.[\d.]+|\[::1\]):/;
 const REFUSALS: Readonly<Record<string, string>> = {
   'cluster-id': 'it has another cluster id',
   version: 'its version is incompatible',

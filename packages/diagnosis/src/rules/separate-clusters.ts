@@ -2,7 +2,7 @@ import { type Cluster, differ, type RunningMember } from '../clusters.js';
 import { ctlStep } from '../command.js';
 import type { Finding, Step } from '../finding.js';
 import { copyOf, DIFFERENT_DATA_GUIDE, isBlank, mergeSteps, onlyIf, replaceSteps } from './data-steps.js';
-import { bestServer, holdingsOf, labels } from './text.js';
+import { bestServer, holdingsOf, LOOPBACK_URL, labels } from './text.js';
 
 const ANY_SERVER = { id: 'MEMBER_ID', name: '', label: 'that server', peerUrls: [] };
 
@@ -52,6 +52,9 @@ function reunite(clusters: readonly Cluster[]): readonly Step[] {
     ...(withData.every(({ hasLeader }) => hasLeader) ? [] : onlyIf('the kept cluster has no leader', [recover])),
     ...(certain === undefined ? merges : []),
     { text: 'Remove force-new-cluster from the settings of every server that has it' },
+    ...(certain === undefined
+      ? clusters.flatMap((cluster, i) => onlyIf(`you keep cluster ${i + 1}`, peerUrlSteps(cluster, clusters)))
+      : peerUrlSteps(certain, clusters)),
     ctlStep(
       'List the kept members. Then take the next steps for one server of the other clusters at a time. MEMBER_ID is the id that is listed with its peer URL, and never that of a kept server',
       kept,
@@ -59,6 +62,32 @@ function reunite(clusters: readonly Cluster[]): readonly Step[] {
     ),
     ...replaceSteps(clusters[0]!, ANY_SERVER, kept),
   ];
+}
+
+/** A joining server connects to the stored peer URLs. A server that was first started with defaults has stored localhost. */
+function peerUrlSteps(kept: Cluster, clusters: readonly Cluster[]): readonly Step[] {
+  const all = clusters.flatMap(({ running }) => running);
+  const spansMachines = all.some(({ server }) => !LOOPBACK_URL.test(server.url));
+  return kept.running.flatMap(({ id, label, peerUrls, server }) => {
+    const isLocal = peerUrls.length > 0 && peerUrls.every((url) => LOOPBACK_URL.test(url));
+    const stored = peerUrls.toSorted().join();
+    const configured = server.configuredPeerUrls ?? stored;
+    const update = (urls: string): Step =>
+      ctlStep(`Store the peer URL at which the other servers reach ${label}`, bestServer(kept), [
+        'member',
+        'update',
+        id,
+        `--peer-urls=${urls}`,
+      ]);
+    const listen = {
+      text: `Restart ${label} with that URL in --initial-advertise-peer-urls, and its IP address in --listen-peer-urls`,
+    };
+    if (!isLocal && kept.members.length > 1) return [];
+    if (spansMachines && LOOPBACK_URL.test(configured)) return [update('NEW_PEER_URL'), listen];
+    if (configured === stored) return [];
+    const listensLocally = spansMachines && server.report?.settings?.peerExposure === 'local';
+    return [update(configured), ...(listensLocally ? [listen] : [])];
+  });
 }
 
 function bestMember(cluster: Cluster): RunningMember {

@@ -4,6 +4,8 @@
 import type { Cluster, Member } from '../clusters.js';
 import type { EndpointFacts, PeerFacts, ServerFacts } from '../facts.js';
 
+export const LOOPBACK_URL: RegExp = /^unixs?:|^https?:\/\/(?:localhost|127\.[\d.]+|\[::1\]):/;
+
 export function labels(members: readonly Member[]): string {
   return members.map(({ label }) => label).join(', ');
 }

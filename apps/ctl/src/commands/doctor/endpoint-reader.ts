@@ -44,6 +44,7 @@ export class EndpointReader implements AsyncDisposable {
   #constants: Constants | undefined;
   #sizes: SelfReport['sizes'];
   #token: string | undefined;
+  #isPasswordRefused = false;
   #anonymous: Promise<Session> | undefined;
   #loggedIn: Promise<Session> | undefined;
 
@@ -97,9 +98,19 @@ export class EndpointReader implements AsyncDisposable {
 
   /** The sizes are measured once, in a request of their own: a large database may need longer than the deadline. */
   async #readReport(id: string, deadline: Deadline): Promise<SelfReport | undefined> {
-    const read = async (path: string): Promise<SelfReport | undefined> =>
-      parseSelfReport(await get(this.#url, path, this.#settings.tls?.(), deadline, this.#token), id);
+    const read = async (path: string, authorization = this.#token): Promise<SelfReport | undefined> =>
+      parseSelfReport(await get(this.#url, path, this.#settings.tls?.(), deadline, authorization), id);
     const report = await read('/self-report');
+    const { credentials } = this.#settings;
+    if (report?.acceptsPassword && credentials !== undefined && !this.#isPasswordRefused) {
+      const authorization =
+        'token' in credentials
+          ? credentials.token
+          : `Basic ${Buffer.from(`${credentials.username}:${credentials.password}`).toString('base64')}`;
+      const full = await read('/self-report', authorization);
+      this.#isPasswordRefused = full?.acceptsPassword === true;
+      return full ?? report;
+    }
     if (report?.settings !== undefined) this.#sizes ??= (await read('/self-report?sizes=true'))?.sizes;
     return report && { ...report, sizes: this.#sizes };
   }

@@ -77,7 +77,8 @@ export function versionFacts({ body, headers }: HttpResult, sentMs: number): Par
 export function commandLineFacts({ body }: HttpResult): Partial<ServerFacts> {
   const { cmdline } = (parseJson(body) ?? {}) as Readonly<Record<string, unknown>>;
   const line = Array.isArray(cmdline) ? `${cmdline.join(' ')} ` : '';
-  if (/ --?config-file[= ]/.test(line)) return {};
+  const configFile = / --?config-file[= ](.*?) (?:-|$)/.exec(line)?.[1];
+  if (configFile) return { configFile };
   return {
     configuredPeerUrls: /.* --?initial-advertise-peer-urls[= ](\S+)/.exec(line)?.[1]?.split(',').sort().join(),
     forcesNewCluster: / --?force-new-cluster(?:=true)? /.test(line) || undefined,

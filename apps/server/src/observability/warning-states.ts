@@ -1,0 +1,82 @@
+import type { RecentWarning } from './recent-warnings.js';
+
+/** A rolling restart disconnects a peer less often than this. */
+const FLAPPING_COUNT = 3;
+const FLAPPING_MS = 600_000;
+/** Requests from before a connection may fail this much later. */
+const SETTLE_MS = 2000;
+/** A server that is not listed, and still runs, tries again within this time. */
+const RETRY_MS = 10_000;
+const DISCONNECTED = 'peer became inactive';
+const NO_STREAM = 'problem with the stream from a remote peer';
+/** Logged while a peer is stopped or has not started yet. */
+const ABOUT_A_LINK =
+  /^(?:peer became inactive|problem with the stream|cannot tell the version|cannot compare data|failed to (?:find remote peer|read a raft message)|dropped messages to remote|rejected stream from remote)/;
+/** Logged during a start or an election. */
+const WITHOUT_A_LEADER =
+  /^(?:this member does not serve clients yet|timed out waiting for the cluster|failed to (?:publish local member|apply --initial-root)|authentication is disabled: enabling|Health check error|\/health error|serving \/health false)/;
+/** Fixed phrases, so that they reveal no name or address. */
+const PEER_ERRORS =
+  /\bE(?:CONNREFUSED|CONNRESET|NOTFOUND|AI_AGAIN|HOSTUNREACH|NETUNREACH)\b|the connection timed out|read timeout|cluster ID mismatch|requires TLS|signed by unknown authority|self.signed certificate|unable to verify|incompatible key usage|has expired or is not yet valid|certificate is not valid for|does not match any of DNSNames|no allowed (?:common name|hostname)|revoked|protocol version|handshake failure|does not look like a TLS handshake|this address has no TLS/;
+
+export interface ReportedWarning extends RecentWarning {
+  /** Absent unless the member knows whether the cause still exists. */
+  readonly state?: 'current' | 'ended' | undefined;
+}
+
+export interface MemberCondition {
+  /** Whether it has a leader and serves clients. */
+  readonly isServing: boolean;
+  readonly hasAlarm: boolean;
+  readonly hasInvalidCertificateFiles: boolean;
+  readonly trouble: readonly string[];
+  /** For each listed peer, how long it has been connected; `undefined` if it is not. */
+  readonly connectedMs: ReadonlyMap<string, number | undefined>;
+  /** @returns `undefined` for a message of another source than the check of peers */
+  peerHasProblem(id: string, message: string): boolean | undefined;
+}
+
+/** Marks the warnings whose cause has ended, as after a rolling restart, and those whose cause is known to persist. */
+export function withStates(warnings: readonly RecentWarning[], now: MemberCondition): readonly ReportedWarning[] {
+  const isFlapping = (id: string): boolean =>
+    warnings
+      .filter((each) => each.message === DISCONNECTED && peerOf(each) === id && each.ageMs < FLAPPING_MS)
+      .reduce((sum, { count }) => sum + count, 0) >= FLAPPING_COUNT;
+  const hasLinkRecovered = (id: string, ageMs: number): boolean => {
+    if (!now.connectedMs.has(id)) return ageMs > RETRY_MS;
+    const connectedMs = now.connectedMs.get(id);
+    return connectedMs !== undefined && ageMs + SETTLE_MS > connectedMs && !isFlapping(id);
+  };
+  const hasEnded = (warning: RecentWarning): boolean => {
+    const { message, fields } = warning;
+    if (ABOUT_A_LINK.test(message)) return hasLinkRecovered(peerOf(warning), warning.ageMs);
+    const notCompared = fields['not-compared-member-ids']?.split(',');
+    if (notCompared && !fields['corrupt-member-ids'])
+      return notCompared.every((id) => hasLinkRecovered(id, warning.ageMs));
+    if (WITHOUT_A_LEADER.test(message)) return now.isServing;
+    if (message.startsWith('certificate files have changed')) return !now.hasInvalidCertificateFiles;
+    if (fields['trouble'] !== undefined) return !now.trouble.includes(fields['trouble']) && warning.count === 1;
+    return fields['alarm'] !== undefined && !now.hasAlarm;
+  };
+  return warnings.map((warning) => {
+    const isCurrent = now.peerHasProblem(peerOf(warning), warning.message);
+    if (isCurrent) return { ...warning, state: 'current' };
+    return isCurrent === false || hasEnded(warning) ? { ...warning, state: 'ended' } : warning;
+  });
+}
+
+/** The kinds of error on connections with peers. */
+export function peerErrorsOf(warnings: readonly ReportedWarning[]): readonly string[] {
+  const errors = warnings.flatMap(({ message, fields, state }) => {
+    const [phrase] = PEER_ERRORS.exec(fields['error'] ?? '') ?? [];
+    if (phrase === undefined || state === 'ended') return [];
+    const text = phrase.endsWith(' for') ? `${phrase} the address` : phrase;
+    if (message === NO_STREAM) return `outgoing: ${text}`;
+    return message === 'rejected connection on peer endpoint' ? `incoming: ${text}` : [];
+  });
+  return [...new Set(errors)];
+}
+
+function peerOf({ fields }: RecentWarning): string {
+  return fields['remote-peer-id'] ?? fields['peer-id'] ?? fields['remote-member-id'] ?? '';
+}

@@ -1,0 +1,41 @@
+import { AuthError } from '@kontiki/auth';
+import type { Clock, Logger } from '@kontiki/std';
+
+const INTERVAL_MS = 10_000;
+
+/** Errors that a setting causes, and the setting. */
+const CAUSES: readonly (readonly [error: RegExp, cause: string])[] = [
+  [/^etcdserver: request is too large/, 'it exceeds max-request-bytes'],
+  [/^etcdserver: too many operations/, 'it exceeds max-txn-ops'],
+  [/^etcdserver: too many requests/, 'the member is overloaded, or a rate limit is reached'],
+  [/^etcdserver: too many learner/, 'it exceeds max-learners'],
+  [/^(?:etcdserver: )?prefix quota exceeded/, 'it exceeds a prefix quota'],
+  [/^the token is invalid: signature/, 'its token has the signature of another JWT key than that of auth-token'],
+  [/^the token is invalid: "alg"/, 'its token has another sign-method than that of auth-token'],
+  [/^too_many_pings$/, 'the client pings more often than grpc-keepalive-min-time allows, and is disconnected'],
+  [/^issuing tokens requires a private key/, 'auth-token has no priv-key, so this member cannot log users in'],
+];
+
+/** Warns of requests that fail because of a setting, which otherwise only the client would see. */
+export class RefusalLog {
+  readonly #clock: Pick<Clock, 'monotonic'>;
+  readonly #logger: Pick<Logger, 'warn'>;
+  /** By cause: when it may be logged again. */
+  readonly #nextMs = new Map<string, number>();
+
+  constructor(clock: Pick<Clock, 'monotonic'>, logger: Pick<Logger, 'warn'>) {
+    this.#clock = clock;
+    this.#logger = logger;
+  }
+
+  /** @param status  the text that the client gets, which does not tell why a token is invalid */
+  record(error: unknown, status: string, method: string, remote: string): void {
+    const text = error instanceof AuthError ? error.message : status;
+    const [, cause] = CAUSES.find(([pattern]) => pattern.test(text)) ?? [];
+    if (cause === undefined) return;
+    const nowMs = this.#clock.monotonic();
+    if (nowMs < (this.#nextMs.get(cause) ?? nowMs)) return;
+    this.#nextMs.set(cause, nowMs + INTERVAL_MS);
+    this.#logger.warn(`refused a request: ${cause}`, { method, remote });
+  }
+}
