@@ -119,7 +119,8 @@ function* uncheckedOf({ members, running, hasList }: Cluster): Iterable<string> 
     ],
     [
       'The warnings and differing settings',
-      running.filter(({ server: { report } }) => report && !report.settings && !report.warnings && !report.peerErrors),
+      // Release 0.3.0 reports neither identity conflicts nor warnings.
+      running.filter(({ server: { report } }) => report?.identityConflicts && !report.warnings && !report.peerErrors),
       'they need the role root, and a password is sent only to members that are named in --endpoints',
     ],
     ['The peer URL', running.filter(({ peers }) => peers.some(({ failure }) => failure)), 'no response from here'],

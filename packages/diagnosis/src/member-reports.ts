@@ -17,7 +17,8 @@ export function warningsOf({ members, running }: Cluster): readonly MemberWarnin
   // Probes of ports and certificates cause these on a healthy cluster.
   const isRoutine = ({ message, fields }: LoggedWarning): boolean =>
     (message === PEER_REJECTION && arePeersWell) ||
-    (message.startsWith('rejected connection') && /socket hang up|ECONNRESET|EPIPE/.test(fields['error'] ?? ''));
+    (message.startsWith('rejected connection') &&
+      /socket hang up|ECONNRESET|EPIPE|no application protocol/.test(fields['error'] ?? ''));
   return running.flatMap(({ id, label, server }) =>
     (server.report?.warnings ?? [])
       .filter((warning) => !isRoutine(warning))

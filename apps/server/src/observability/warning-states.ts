@@ -60,8 +60,10 @@ export function withStates(warnings: readonly RecentWarning[], now: MemberCondit
   };
   return warnings.map((warning) => {
     const isCurrent = now.peerHasProblem(peerOf(warning), warning.message);
-    if (isCurrent) return { ...warning, state: 'current' };
-    return isCurrent === false || hasEnded(warning) ? { ...warning, state: 'ended' } : warning;
+    // An earlier one has had another cause.
+    const latest = warnings.find((each) => each.message === warning.message && peerOf(each) === peerOf(warning));
+    if (isCurrent && warning === latest) return { ...warning, state: 'current' };
+    return isCurrent !== undefined || hasEnded(warning) ? { ...warning, state: 'ended' } : warning;
   });
 }
 

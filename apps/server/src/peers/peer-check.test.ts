@@ -12,6 +12,17 @@ it.each<[string, readonly (string | Error | undefined)[], RegExp]>([
   ['is still starting', [new PeerRequestError('REMOTE_REFUSED', '503')], /^$/],
   ['fails once', [RESET, 'own'], /^$/],
   ['keeps failing', [RESET], /^new connections/],
+  [
+    'fails for another reason',
+    [
+      RESET,
+      RESET,
+      new PeerRequestError('REMOTE_TIMEOUT', 'late'),
+      new PeerRequestError('REMOTE_TIMEOUT', 'late'),
+      'own',
+    ],
+    /^new connections.*,new connections/,
+  ],
   ['has another key', ['other'], /signing key/],
 ])('checks a peer that %s', async (_, responses, logged) => {
   const [clock, warn] = [new ManualClock(), vi.fn()];

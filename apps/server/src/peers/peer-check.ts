@@ -44,7 +44,7 @@ export class PeerCheck {
   readonly #options: PeerCheckOptions;
   readonly #timer: Timer;
   readonly #stopping = new AbortController();
-  #problems = new Map<string, { readonly message: string; readonly warnedMs: number }>();
+  #problems = new Map<string, Problem & { readonly warnedMs: number }>();
   #nextMs = Number.NEGATIVE_INFINITY;
 
   constructor(options: PeerCheckOptions) {
@@ -91,8 +91,9 @@ export class PeerCheck {
       if (problem === undefined || !connectedPeers().some((peer) => peer.id === id)) continue;
       const { message, ...fields } = problem;
       const last = earlier.get(hexId(id));
-      const isLogged = last?.message === message && nowMs - last.warnedMs < WARNING_INTERVAL_MS;
-      this.#problems.set(hexId(id), isLogged ? last : { message, warnedMs: nowMs });
+      const isLogged =
+        last?.message === message && last.error === problem.error && nowMs - last.warnedMs < WARNING_INTERVAL_MS;
+      this.#problems.set(hexId(id), isLogged ? last : { ...problem, warnedMs: nowMs });
       if (!isLogged) logger.warn(message, { 'remote-peer-id': hexId(id), ...fields });
     }
   }
