@@ -139,13 +139,14 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
         'member/tmpfs-usage.ts',
         'member/peer-network.ts',
         'member/preload.ts',
+        'member/token-keys.ts',
         'peers/peer-http-client.ts',
         'storage/identify-path.ts',
       ],
       ...['storage/gradual-removal.ts', 'storage/snapshot-worker-pool.ts', 'storage/snapshot-worker.ts'],
       // Listeners.
       ...['server/open-network.ts', 'server/readable-keys.ts', 'server/serve.ts', 'server/server-listeners.ts'],
-      ...['server/server-tls.ts', 'rpc/server.ts'],
+      ...['server/server.ts', 'server/open-self-report.ts', 'server/server-tls.ts', 'rpc/server.ts'],
     ],
   },
   ctl: {

@@ -1,6 +1,6 @@
-import type { AuditLog } from '../audit/audit-log.js';
 import { hexId } from '@kontiki/cluster';
 import { type HttpHandler, type HttpRequest, onlyGet } from '@kontiki/daemon/http';
+import type { AuditLog } from '../audit/audit-log.js';
 import type { ReportedSettings } from '../config/reported-settings.js';
 import type { Parts } from '../member-parts.js';
 import { estimatedBytes } from '../memory/states.js';
