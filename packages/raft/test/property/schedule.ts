@@ -53,7 +53,10 @@ export class Schedule {
         ...this.#drawFeatures(),
         ...raft,
       },
-      onApplied: (member) => this.#perEntry.see(member.id, member.applied, member.digest),
+      onApplied: ({ id, applied, digest, confState }) => {
+        this.#perEntry.see(id, applied, digest);
+        this.counts.configurations.add(describeConfState(confState));
+      },
     });
     if (changing) for (let id = size + 1; id <= size + 3; id++) this.network.add(BigInt(id));
     this.network.onDeliver = (message) => {
@@ -232,7 +235,6 @@ export class Schedule {
       assert(changes.length <= 1, `${id} would campaign in a configuration that is ${changes.length} changes old`);
       if (role === 'leader') this.counts.leaders.add(term);
     }
-    for (const { confState } of this.network.running) this.counts.configurations.add(describeConfState(confState));
     for (const { node } of this.network.running) {
       const index = node.ownReadIndex;
       if (index === undefined) continue;

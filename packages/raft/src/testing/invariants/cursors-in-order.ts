@@ -11,14 +11,11 @@ export class CursorsInOrder implements Invariant {
     const seen = new Set<NodeId>();
     for (const { id, term, commit, applied, durable, last, first } of members) {
       seen.add(id);
-      const at = `${id}: applied ${applied}, committed ${commit}, durable ${durable}, log ${first} to ${last}`;
-      assert(applied <= commit && commit <= last && applied <= durable && durable <= last, at);
-      const before = this.#before.get(id);
-      if (before !== undefined) {
-        assert(
-          term >= before.term && commit >= before.commit && applied >= before.applied,
-          `${at} after ${JSON.stringify(before)}`,
-        );
+      const before = this.#before.get(id) ?? { term, commit, applied };
+      const isInOrder = applied <= commit && commit <= last && applied <= durable && durable <= last;
+      if (!isInOrder || term < before.term || commit < before.commit || applied < before.applied) {
+        const at = `${id}: applied ${applied}, committed ${commit}, durable ${durable}, log ${first} to ${last}`;
+        assert(false, isInOrder ? `${at} after ${JSON.stringify(before)}` : at);
       }
       this.#before.set(id, { term, commit, applied });
     }

@@ -20,9 +20,9 @@ export class LeaderCompleteness implements Invariant {
     for (const leader of members) {
       if (leader.role !== 'leader') continue;
       for (const { index, term, knownIn } of this.#committed) {
-        if (knownIn >= leader.term || index < leader.first) continue;
+        if (knownIn >= leader.term || index < leader.first || leader.termAt(index) === term) continue;
         assert(
-          leader.termAt(index) === term,
+          false,
           `${leader.id} leads term ${leader.term} without entry ${index} (term ${term}), committed in term ${knownIn}`,
         );
       }

@@ -23,7 +23,7 @@ function compare(a: MemberView, b: MemberView): void {
     }
     matching = true;
     const equal = left.kind === right.kind && same(left.data, right.data);
-    assert(equal, `${a.id} and ${b.id} differ at ${index} in term ${left.term}`);
+    if (!equal) assert(false, `${a.id} and ${b.id} differ at ${index} in term ${left.term}`);
   }
 }
 
