@@ -179,9 +179,17 @@ export class EndpointReader implements AsyncDisposable {
         : undefined,
       status && readQuotas((request) => this.#call(kontiki.QuotasDefinition.methods.list, request, deadline, signal)),
     ]);
+    // With FollowerCommit, a leader's commit index covers what its followers have applied only after such a read.
+    const confirmed =
+      status?.isLeader && isStalled === false
+        ? await this.#call(STATUS, {}, deadline, signal).then(
+            ({ raftIndex }) => ({ ...status, commitIndex: raftIndex }),
+            note,
+          )
+        : undefined;
     const loginError = errors.find((error) => failedWith(error, 'wrong-credentials'))?.message;
     return {
-      status,
+      status: confirmed ?? status,
       members,
       isStalled,
       hash,
