@@ -12,7 +12,7 @@ import { formatTime } from './format-time.js';
 import { hashUsers } from './hashes.js';
 
 /** The hash of users in a cluster that has never had a user, a role or authentication. No change leads back to it. */
-const NO_USERS = hashUsers(false, 1, [], []);
+export const NO_USERS: string = hashUsers(false, 1, [], []);
 
 /** A sound full snapshot, and the sound files that continue it without a gap. */
 export interface RecoveryWindow {

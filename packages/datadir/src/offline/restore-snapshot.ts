@@ -12,7 +12,7 @@ import {
 import { type Parsed, parseUrls } from '@kontiki/daemon/flags';
 import { decodeRevision, encodeRevision, HISTORY_TABLE, markScheduled, type Records, readMarks } from '@kontiki/mvcc';
 import { encodeChange } from '@kontiki/raft';
-import { EMPTY, type File, fromLatin1, type Logger, noopLogger } from '@kontiki/std';
+import { EMPTY, type File, fromLatin1, type Logger, noopLogger, toLatin1 } from '@kontiki/std';
 import { OfflineError } from '../errors.js';
 import { type DatabaseContent, SmallTables } from '../etcd/small-tables.js';
 import { bucketsOf, writeDatabase } from '../etcd/write-database.js';
@@ -125,6 +125,8 @@ export async function restoreOn(host: Host, options: RestoreOptions): Promise<Re
       else if (changes === undefined) await whileVerifying(database, options, write);
       // Merging changes takes more memory than a plain copy, and a second thread would add to that.
       else await database.verifyChecksum(options).then(write);
+      // A backup knows whether users have changed, and has its own warning.
+      if (changes === undefined && (await hasUsers(database))) logger.warn(USERS_WARNING, { path: file });
       await writeSnapshotFile(host.fileSystem, snap, cluster.log.snapshot, cluster.membership);
       await writeLog(host.fileSystem, wal, cluster.log);
     }).catch(explain);
@@ -133,6 +135,19 @@ export async function restoreOn(host: Host, options: RestoreOptions): Promise<Re
   }
   logger.info('restored snapshot', about);
   return { dataDirectory, walDirectory, ...cluster.ids };
+}
+
+const USERS_WARNING =
+  'users and roles are restored as of the snapshot: users deleted since then, their certificates, old passwords and ' +
+  'revoked permissions work again. Repeat each revocation before clients connect';
+
+function hasUsers(database: Awaited<ReturnType<typeof openStoredDatabase>>): Promise<boolean> {
+  return database.read({}, 'check', async (reader) => {
+    const bucket = (await reader.buckets()).find((name) => toLatin1(name) === 'authUsers');
+    if (bucket === undefined) return false;
+    for await (const records of reader.records(bucket)) if (records.length > 0) return true;
+    return false;
+  });
 }
 
 /** The first state of the new cluster, and which of its members this is. */

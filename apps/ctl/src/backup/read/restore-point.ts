@@ -10,6 +10,7 @@ import type { Poll } from '../format/poll.js';
 import { formatTime } from '../format-time.js';
 import { changesUsers, hidesUsers } from '../restorable.js';
 import { type Extent, Scratch } from '../storage/scratch.js';
+import { accessWarningOf } from './access-warning.js';
 import type { BackupReader } from './backup-reader.js';
 import { findPosition, NO_SURVIVOR, type Position, type Wanted } from './find-point.js';
 
@@ -45,6 +46,8 @@ export interface RestorePoint extends AsyncDisposable {
   readonly bumpRevision: number;
   /** What is not known exactly, and damage that did not matter. */
   readonly notes: readonly string[];
+  /** The changes of users and roles that a restore of this point takes back. */
+  readonly accessWarning: string | undefined;
 }
 
 /** @throws BackupError `UNKNOWN_POINT`, `KEY`, `MISMATCH`, and those of the storage */
@@ -75,10 +78,14 @@ export function openPoint(reader: BackupReader, options: PointOptions): Promise<
       };
       const { revision, window } = position;
       const replay = window.chain === FORMAT_1_CHAIN ? replayFormat1 : replayPolls;
-      const { tables, notes, ...state } =
-        revision < full.at.revision
-          ? await lookBack(snapshot, full, revision)
-          : await replay(await leasesOf(snapshot), full, entries(), position, options);
+      const {
+        tables,
+        notes,
+        usersHash = full.at.usersHash,
+        ...state
+      } = revision < full.at.revision
+        ? await lookBack(snapshot, full, revision)
+        : await replay(await leasesOf(snapshot), full, entries(), position, options);
       const read = (): AsyncIterable<RecordedChanges> => changesBetween(entries(), full.at.revision, revision);
       const damage = [...catalog.damage.values()].map((reason) => `Not needed for this point: ${reason}`);
       return {
@@ -90,6 +97,8 @@ export function openPoint(reader: BackupReader, options: PointOptions): Promise<
         changes: { read, lastRevision: revision, ...(tables && { tables }) },
         bumpRevision: bumpBeyond(catalog, revision),
         notes: [...position.notes, ...notes, ...damage],
+        // Format 1 has no hash of the users, and a note of its own.
+        accessWarning: window.chain === FORMAT_1_CHAIN ? undefined : accessWarningOf(catalog, usersHash),
         [Symbol.asyncDispose]: dispose,
       };
     } catch (error) {
@@ -162,6 +171,8 @@ async function leasesOf({ file }: Extent): Promise<Map<bigint, number>> {
 
 interface Replayed extends Pick<RestorePoint, 'poll' | 'leases' | 'uncertainLeases' | 'notes'> {
   readonly tables?: ReadonlyMap<string, Rows>;
+  /** Default: that of the snapshot. */
+  readonly usersHash?: string;
 }
 
 /** For a revision in the snapshot's own history: all else is as in the snapshot, plus the leases that keys were attached to. */
@@ -265,7 +276,8 @@ async function replayPolls(
   if (uncertain.size > 0) notes.push(describeUncertain([...uncertain], leases));
   // The rows of the snapshot also have the time that was left.
   if (before !== full.at || attached.size > 0) tables.set('lease', sorted([...leases].map(leaseRow)));
-  return { poll: before.number, tables, leases, uncertainLeases: [...uncertain], notes };
+  const { usersHash } = usersFrom === 'after' && after !== undefined ? after.poll : before;
+  return { poll: before.number, tables, usersHash, leases, uncertainLeases: [...uncertain], notes };
 }
 
 function applyLeases(leases: Map<bigint, number>, { users, leases: found }: PollEntry): void {
