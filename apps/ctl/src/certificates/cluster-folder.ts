@@ -21,6 +21,7 @@ import { checkName, type MemberUrls } from './member-address.js';
 export const MEMBER_NAME = 'kontiki-member';
 /** The folder of the client that logs in as root. */
 export const ADMIN = 'admin';
+export const SETTINGS_FILE = 'settings.yml';
 const STATE_FILE = 'cluster.json';
 /** Written first by `cluster init`, and renamed last. */
 const PLAN_FILE = 'cluster.json.planned';
@@ -39,6 +40,8 @@ export interface State {
   readonly retired?: number;
   /** The user names that each CA has certified, by its number. Those of 0.2.0 and of other tools may be missing. */
   readonly logins?: Readonly<Record<number, readonly string[]>>;
+  /** The clients of `cert issue --no-login`. Those of 0.3.0 and earlier are missing. */
+  readonly withoutLogin?: readonly string[];
 }
 
 /** A member or client that has a folder. */
@@ -93,11 +96,13 @@ export class ClusterFolder implements AsyncDisposable {
   /**
    * Creates it in a directory that is missing or empty, or that has only what an interrupted call has left.
    *
+   * @param settings  the text of settings.yml
    * @param contents  the files by their folder
    */
   static async create(
     path: string,
     members: readonly MemberUrls[],
+    settings: string,
     contents: (folder: ClusterFolder) => Promise<ReadonlyMap<string, Files>>,
   ): Promise<ClusterFolder> {
     const plan = join(path, PLAN_FILE);
@@ -109,6 +114,7 @@ export class ClusterFolder implements AsyncDisposable {
     for (const name of entries) if (name !== PLAN_FILE) await rm(join(path, name), { recursive: true });
     await replaceFile(plan, stateText(folder.state));
     for (const [name, files] of folders) await folder.createFolder(name, files);
+    await replaceFile(folder.at(SETTINGS_FILE), settings);
     await renameFile(plan, join(path, STATE_FILE));
     return folder;
   }
@@ -245,7 +251,7 @@ export function trustedPart(chain: Chain, kind: Holder['kind']): Chain {
 /** @throws Error if the name is invalid, or has another meaning in the folder */
 export function checkNewName(name: string): void {
   checkName(name);
-  if (['ca', ADMIN, MEMBER_NAME, STATE_FILE, PLAN_FILE].includes(name.toLowerCase())) {
+  if (['ca', ADMIN, MEMBER_NAME, STATE_FILE, PLAN_FILE, SETTINGS_FILE].includes(name.toLowerCase())) {
     throw new Error(`the name ${name} is reserved: choose another`);
   }
 }
@@ -277,7 +283,13 @@ async function lock(path: string): Promise<DirectoryLock> {
 async function leftoversIn(path: string): Promise<readonly string[]> {
   const entries = (existsSync(path) ? await readdir(path) : []).filter((name) => name !== LOCK_FOLDER);
   const planned = entries.includes(PLAN_FILE)
-    ? ['ca', ADMIN, PLAN_FILE, ...(await readState(join(path, PLAN_FILE))).members.map(({ name }) => name)]
+    ? [
+        'ca',
+        ADMIN,
+        PLAN_FILE,
+        SETTINGS_FILE,
+        ...(await readState(join(path, PLAN_FILE))).members.map(({ name }) => name),
+      ]
     : [];
   if (entries.every((name) => planned.includes(name) || isUnfinished(name))) return entries;
   const remedy = entries.includes(STATE_FILE) ? '`cluster add` adds a member; for another cluster, name' : 'name';

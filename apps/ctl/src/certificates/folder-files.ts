@@ -26,10 +26,11 @@ export async function memberFiles(
     readonly authority: Authority;
     readonly trusted: Chain;
     readonly validMs: number;
-    readonly bootstrap: Bootstrap;
+    /** The text of config.yml. */
+    readonly config: string;
   },
 ): Promise<Files> {
-  const { authority, trusted, validMs, bootstrap } = options;
+  const { authority, trusted, validMs, config } = options;
   const isConstrained = authority.chain.some((each) => readFields(each).nameConstraints !== undefined);
   const hosts = [...new Set([...member.hosts, ...(isConstrained ? [] : LOOPBACK)])];
   // A member is a client of its peers, and etcd's JSON gateway is a client of its own member.
@@ -38,7 +39,7 @@ export async function memberFiles(
     'ca.crt': pemOf(trusted),
     'member.crt': cert,
     'member.key': key,
-    'config.yml': configuration(member, bootstrap),
+    'config.yml': config,
     'README.txt': instructions(member),
   };
 }
@@ -51,7 +52,11 @@ export function startCommand(name: string): string {
   return `kontikid --config-file ${name}/config.yml`;
 }
 
-function configuration({ name, clientUrl, peerUrl }: MemberAddress, { members, state, token }: Bootstrap): string {
+/** A member's config.yml without the shared settings. */
+export function configuration(
+  { name, clientUrl, peerUrl }: MemberAddress,
+  { members, state, token }: Bootstrap,
+): string {
   const security = `  cert-file: ${name}/member.crt
   key-file: ${name}/member.key
   trusted-ca-file: ${name}/ca.crt
@@ -74,25 +79,15 @@ ${security}
   # Clients have certificates of the same CA, and must not pose as members.
   allowed-cn: [${MEMBER_NAME}]
 
-# Settings from the production checklist. To enable one, remove its "# ". Use the same values on every member.
-# Once the cluster runs, also make sure that initial-cluster-state above is "existing".
-#
-# How long history is kept, for watchers that reconnect and for undo. Without this setting, the database grows until
-# it is full. Leave it off for a Kubernetes API server, which compacts by itself.
+# Settings of this member alone. To enable one, remove its "# ". settings.yml in the cluster folder explains them, and
+# sets them for all members. Once the cluster runs, make sure that initial-cluster-state above is "existing".
 # auto-compaction-retention: "1h"
-#
-# Kontiki only. The number of revisions that are kept when history is about to fill the database.
 # emergency-compaction-retention: "10000"
-#
-# The size limit of the database, including history. The disk needs three times this size plus 1 GiB.
 # quota-backend-bytes: 2147483648
-#
-# In milliseconds. Raise both if the members are in different data centres.
 # heartbeat-interval: 100
 # election-timeout: 1000
-#
-# Kontiki only. Records who changed what. Old files are never deleted.
 # audit-log: ${name}.audit.log
+# audit-log-max-bytes: 1GiB
 `;
 }
 

@@ -9,7 +9,7 @@ import * as x509 from '@peculiar/x509';
 import { isIssuedBy } from './chain.js';
 
 /** Certificates are valid from so long ago, because the clock of a member may be behind, even by a time zone. */
-const BACKDATED_MS = 86_400_000;
+export const BACKDATED_MS = 86_400_000;
 const HASH_BY_CURVE: Readonly<Record<string, readonly [curve: string, hash: string]>> = {
   prime256v1: ['P-256', 'SHA-256'],
   secp384r1: ['P-384', 'SHA-384'],

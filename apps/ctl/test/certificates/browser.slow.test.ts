@@ -1,7 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { parse } from 'yaml';
 import { hasOpenssl, Workbench } from './workbench.js';
 
 it.runIf(hasOpenssl)('OpenSSL reads the browser certificate, which names no user and is renewed', async () => {
@@ -23,15 +22,4 @@ it.runIf(hasOpenssl)('OpenSSL reads the browser certificate, which names no user
   rmSync(bench.at('c/ann/browser.passphrase'));
   await succeeds('cert renew ann');
   expect(open()).toContain('BEGIN PRIVATE KEY');
-});
-
-it('config.yml shows the settings of the production checklist, and enables none', async () => {
-  using bench = new Workbench();
-  await bench.ctl('cluster init m1=127.0.0.1 --dir @/c');
-  const text = bench.read('c/m1/config.yml');
-  const enabled: unknown = parse(text.replace(/^# (?=[a-z-]+: )/gm, ''));
-  for (const name of ['auto-compaction-retention', 'emergency-compaction-retention', 'quota-backend-bytes']) {
-    expect(enabled).toHaveProperty(name);
-    expect(parse(text)).not.toHaveProperty(name);
-  }
 });

@@ -5,10 +5,13 @@ import { cpSync, existsSync, mkdirSync, promises, readdirSync, readFileSync, rmS
 import { createSecureServer } from 'node:http2';
 import { globalAgent } from 'node:https';
 import { syncBuiltinESMExports } from 'node:module';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { Client, findEtcd, findEtcdctl, findKontiki, freePorts, repositoryRoot } from '@kontiki-tools/harness';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import type { State } from '../../src/certificates/cluster-folder.js';
 import { probe } from '../../src/certificates/probe.js';
+import { Administrator } from '../../src/commands/certificates/administrator.js';
+import type { Host } from '../../src/host.js';
 import { CallError } from '../../src/session/call-error.js';
 import { fetchMetrics } from '../../src/session/metrics.js';
 import { Session } from '../../src/session/session.js';
@@ -253,6 +256,142 @@ describe('the life of a cluster, with a kill between any two writes', () => {
     await copyAndConnect();
     await succeeds('cert check');
     copy('c', 'backup');
+  });
+
+  describe('cert auto-renew', () => {
+    const MINUTE_MS = 60_000;
+    const copied: string[] = [];
+    const copyFiles: Host['execute'] = async ([, ...files], { CERT_NAME: name }) => {
+      copied.push(name!);
+      for (const file of files) cpSync(file, bench.at(`run/${name}/${basename(file)}`));
+      return 0;
+    };
+    const autoRenew = (flags = '', execute = copyFiles) => {
+      copied.length = 0;
+      const line = `cert auto-renew --copy program --dir @/c --command-timeout 30s ${flags}`;
+      return bench.ctl(line.trim(), { execute }).finally(() => globalAgent.destroy());
+    };
+    const problem = (text: string) => ({ code: 1, stderr: expect.stringContaining(text) });
+    const minutesLeft = (file: string): number =>
+      (Date.parse(new X509Certificate(bench.read(file)).validTo) - Date.now()) / MINUTE_MS;
+    const reset = (from: string): void => {
+      rmSync(bench.at('c'), { recursive: true });
+      copy(from, 'c');
+      for (const name of ['m1', 'alice']) copy(`c/${name}`, `run/${name}`);
+    };
+    /** Hands out certificates for an hour, which were issued so many minutes ago. */
+    const age = async (names: string, minutes = 45): Promise<void> => {
+      const now = vi.spyOn(Date, 'now').mockReturnValue(Date.now() - minutes * MINUTE_MS);
+      await succeeds(`cert renew ${names} --valid-for 1h`).finally(() => now.mockRestore());
+      for (const name of ['m1', 'alice']) copy(`c/${name}`, `run/${name}`);
+    };
+
+    beforeAll(async () => {
+      for (const name of new Set(bench.read('c/cluster.json').match(/person\d+/g)))
+        await runAs('admin', `user delete ${name}`);
+      await succeeds('cert issue idle --no-login');
+      await autoRenew();
+      copy('c', 'delivered');
+      return () => reset('backup');
+    });
+    beforeEach(() => reset('delivered'));
+
+    it('renews only what is due, for the same lifetime, also after a kill at any write', async () => {
+      await age('m1 alice admin');
+      copy('c', 'due');
+      for (let renames = 0, code = 1; code !== 0; renames++) {
+        reset('due');
+        life.renames = renames;
+        ({ code } = await autoRenew());
+        life.renames = Number.POSITIVE_INFINITY;
+        expect(await autoRenew()).toMatchObject({ code: 0, stderr: '' });
+        for (const file of ['run/m1/member.crt', 'run/alice/client.crt', 'c/admin/client.crt'])
+          expect(minutesLeft(file)).toBeCloseTo(60, -1);
+      }
+      expect(copied).toEqual([]);
+      expect(bench.contents('c/idle')).toEqual(bench.contents('due/idle'));
+      expect(await canWrite('run/alice')).toBe(true);
+    });
+
+    it('repeats a copy that has failed or had no effect', async () => {
+      await age('m1 alice');
+      const { stderr } = await autoRenew('', async (_, { CERT_KIND: kind }) => (kind === 'member' ? 0 : 3));
+      expect(stderr).toMatch(/m1: after the copy, it presents another .*\n.*alice: .* exited with 3/);
+      expect([(await autoRenew()).code, copied]).toEqual([0, ['m1', 'alice']]);
+    });
+
+    it('copies to no further member while the program damages one', async () => {
+      const { members } = JSON.parse(bench.read('c/cluster.json')) as State;
+      const twins = vi
+        .spyOn(Administrator.prototype, 'memberUrls')
+        .mockResolvedValue([...members, { ...members[0]!, name: 'm2' }]);
+      onTestFinished(() => twins.mockRestore());
+      await age('m1');
+      copy('c/m1', 'c/m2');
+      const damage = vi.fn(async () => {
+        copy('other/m1/member.crt', 'run/m1/member.crt');
+        return 1;
+      });
+      expect(await autoRenew('', damage)).toMatchObject(
+        problem('m2: its files were not copied, to protect the quorum'),
+      );
+      expect(damage).toHaveBeenCalledOnce();
+      expect(await autoRenew('--skip m2')).toMatchObject({ code: 0 });
+    });
+
+    it("recovers when the member's certificate and its own have expired", async () => {
+      await age('m1 alice admin', 90);
+      expect(await autoRenew()).toMatchObject({ code: 0, stderr: '' });
+      expect(await canWrite('run/alice')).toBe(true);
+    });
+
+    it('skips deleted users and removed members', async () => {
+      await succeeds('cert issue gone');
+      await runAs('admin', 'user delete gone');
+      copy('c/m1', 'c/removed');
+      await age('gone removed');
+      const before = bench.contents('c');
+      expect(await autoRenew()).toMatchObject({
+        code: 0,
+        stdout: expect.stringMatching(/removed: skipped.*\ngone: skipped/),
+      });
+      expect(bench.contents('c')).toEqual(before);
+    });
+
+    it('names clients whose folders have moved, and needs only their certificates back', async () => {
+      await succeeds('cert issue scraper --no-login');
+      await age('alice');
+      for (const name of ['alice', 'scraper']) rmSync(bench.at(`c/${name}`), { recursive: true });
+      expect((await autoRenew()).stderr).toMatch(/alice: .* to @\/c\/alice\/client.crt.*\n.*--skip scraper/);
+      copy('run/alice/client.crt', 'c/alice/client.crt');
+      expect([(await autoRenew('--skip scraper')).code, copied]).toEqual([0, ['alice']]);
+      expect(await canWrite('run/alice')).toBe(true);
+      expect((await ctl('cert renew')).stdout).toContain('scraper is not in the folder');
+    });
+
+    it.each(['renew m1', 'renew m1 alice --new-key', 'replace-ca start'])(
+      'copies the files of cert %s, and refuses the earlier folder',
+      async (line) => {
+        await age('m1');
+        rmSync(bench.at('earlier'), { recursive: true, force: true });
+        copy('c', 'earlier');
+        await succeeds(`cert ${line}`);
+        expect(await autoRenew(line.includes('start') ? '--valid-for 1m' : '')).toMatchObject({ code: 0 });
+        expect(await canWrite('run/alice')).toBe(true);
+        const before = bench.contents('earlier');
+        expect(await autoRenew('--dir @/earlier')).toMatchObject(problem('seems outdated'));
+        expect([bench.contents('earlier'), copied]).toEqual([before, []]);
+      },
+    );
+
+    it('fails in time for a CA that expires, and copies the renewed one', async () => {
+      await age('ca');
+      const { stderr } = await autoRenew();
+      const [, remedy] = /the CA .* expires at .*`kontikictl (.*)`/.exec(stderr) ?? expect.unreachable(stderr);
+      await bench.ctl(remedy!);
+      expect(await autoRenew()).toMatchObject({ code: 0, stderr: '' });
+      expect(bench.read('run/alice/ca.crt')).toBe(bench.read('c/ca/1/ca.crt'));
+    });
   });
 
   it.skipIf(!hasOpenssl)('a switch to an intermediate CA waits for the clients, and can be given up', async () => {

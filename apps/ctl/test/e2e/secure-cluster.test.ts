@@ -1,5 +1,7 @@
-import { type ChildProcess, spawn } from 'node:child_process';
+import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
 import type { Diagnosis } from '@kontiki/diagnosis';
 import { Client, findKontiki, freePorts, ok } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
@@ -91,6 +93,25 @@ it('snapshot save chooses among several endpoints, of which one is down', async 
   expect(await bench.ctl('snapshot status @/s.db')).toMatchObject({ code: 0 });
 });
 
+it("a restore uses the folder's settings, and says that it revives deleted users", async () => {
+  const words = `backup run --once --to backups --endpoints ${urlOf(0)} ${AS_ADMIN} ${PATIENCE}`.replaceAll('@/', '');
+  const program = join(import.meta.dirname, '../../bin/kontikictl.js');
+  const backUp = () => promisify(execFile)(process.execPath, [program, ...words.split(' ')], { cwd: bench.path });
+  const restore = (line: string) => bench.ctl(`${line} --cluster-dir @/c --name m1`);
+  await asAdmin(`user add gone --no-password ${PATIENCE}`);
+  await backUp();
+  bench.write('c/settings.yml', 'max-txn-ops: 200\n');
+  const { stdout } = await restore('backup restore --from @/backups --data-dir @/latest');
+  expect(stdout).toContain(`are m1=${urlOf(1)}\n`);
+  expect(stdout).toContain('If access was changed after that');
+  expect(bench.read('c/m1/config.yml')).toContain('max-txn-ops: 200');
+  await asAdmin(`user delete gone ${PATIENCE}`);
+  await backUp();
+  const earlier = await restore(`backup restore --from @/backups --data-dir @/earlier ${/--at \S+/.exec(stdout)![0]}`);
+  expect(earlier.stdout).toMatch(/have changed since this point.*deleted users/);
+  expect((await restore('snapshot restore @/s.db --data-dir @/saved')).stderr).toContain('old passwords');
+});
+
 it('cluster sync prevents a second bootstrap, even if the addresses have not changed', async () => {
   expect(bench.read('c/m1/config.yml')).toContain('\ninitial-cluster-state: new\n');
   await withFolder('cluster sync');
@@ -103,6 +124,7 @@ it('member add points to cluster add, which keeps initial-cluster up to date', a
   bench.write('c/m1/config.yml', `${bench.read('c/m1/config.yml')}log-level: warn\n`);
   expect(await withFolder(`cluster add m2=127.0.0.1:${ports[2]}:${ports[3]}`)).toMatchObject({ code: 0 });
   expect(bench.read('c/m1/config.yml')).toContain(`m2=${urlOf(3)}"\ninitial-cluster-state: existing\n`);
+  expect(bench.read('c/m2/config.yml')).toContain('log-level: warn');
   await asAdmin(`member remove ${/Member +(\w+)/.exec(added.stdout)![1]} ${PATIENCE}`);
   await withFolder(await commandAdvisedFor('endpoint-stale', `--endpoints ${urlOf(0)},${urlOf(2)} ${AS_ADMIN}`));
   expect(bench.read('c/admin/env')).toContain(`ETCDCTL_ENDPOINTS=${urlOf(0)}\n`);

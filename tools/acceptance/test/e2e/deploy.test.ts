@@ -94,21 +94,26 @@ it.skipIf(process.platform !== 'linux' || process.getuid?.() !== 0)(
 
 const analyze = findProgram('systemd-analyze', 'it comes with systemd');
 
-it.skipIf(analyze === undefined).each(UNITS)('systemd understands every line of %s', (name) => {
-  const folder = mkdtempSync(join(tmpdir(), 'kontiki-unit-'));
-  try {
-    const unit = readFileSync(join(repositoryRoot, 'deploy', 'systemd', name), 'utf8');
-    const file = join(folder, name);
-    writeFileSync(file, unit.replace(/^ExecStart=\w+/m, 'ExecStart=/bin/true'));
-    const { status, stderr } = spawnSync(analyze!, ['verify', '--man=no', file], { encoding: 'utf8' });
-    expect({ status, problems: stderr.split('\n').filter((line) => line.includes(file)) }).toEqual({
-      status: 0,
-      problems: [],
-    });
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
-});
+it.skipIf(analyze === undefined).each([...UNITS, 'kontiki-renew.service', 'kontiki-renew.timer'])(
+  'systemd understands every line of %s',
+  (name) => {
+    const folder = mkdtempSync(join(tmpdir(), 'kontiki-unit-'));
+    try {
+      const unit = readFileSync(join(repositoryRoot, 'deploy', 'systemd', name), 'utf8');
+      const file = join(folder, name);
+      // A timer needs its service.
+      writeFileSync(file.replace(/timer$/, 'service'), '[Service]\nExecStart=/bin/true\n');
+      writeFileSync(file, unit.replace(/^ExecStart=\w+/m, 'ExecStart=/bin/true'));
+      const { status, stderr } = spawnSync(analyze!, ['verify', '--man=no', file], { encoding: 'utf8' });
+      expect({ status, problems: stderr.split('\n').filter((line) => line.includes(file)) }).toEqual({
+        status: 0,
+        problems: [],
+      });
+    } finally {
+      rmSync(folder, { recursive: true });
+    }
+  },
+);
 
 // `npm run tool -- acceptance:matrix` has the oldest and the newest version, too.
 it.skipIf(!canFilterSystemCalls).each(['20', '22', '24'])(

@@ -12,9 +12,9 @@ const RECORD = 'echo "$(basename "$0") $*" >> "$HOME/calls"';
 /** All that the package's scripts could change this machine with. */
 const STUBS = {
   systemctl: `if [ "$1" = is-active ]; then test -e "$HOME/running/$3"; else ${RECORD}; fi`,
-  getent: 'test -e "$HOME/user"',
+  getent: 'grep -qs " $2$" "$HOME/users"',
   groupadd: RECORD,
-  useradd: `${RECORD}; touch "$HOME/user"`,
+  useradd: `${RECORD}; echo "$*" >> "$HOME/users"`,
 };
 
 let folder: string;
@@ -76,6 +76,8 @@ describe.skipIf(spawnSync('sh', ['-c', 'command -v dpkg && command -v readelf'])
       'hrwxr-xr-x root/root TOP/kontikid link to TOP/etcd',
       'drwxr-xr-x root/root TOP/systemd/',
       '-rw-r--r-- root/root TOP/systemd/kontiki-backup.service',
+      '-rw-r--r-- root/root TOP/systemd/kontiki-renew.service',
+      '-rw-r--r-- root/root TOP/systemd/kontiki-renew.timer',
       '-rw-r--r-- root/root TOP/systemd/kontikid.service',
     ]);
   });
@@ -86,6 +88,8 @@ describe.skipIf(spawnSync('sh', ['-c', 'command -v dpkg && command -v readelf'])
       '-rwxr-xr-x root/root ./usr/bin/kontikictl',
       '-rwxr-xr-x root/root ./usr/bin/kontikid',
       '-rw-r--r-- root/root ./usr/lib/systemd/system/kontiki-backup.service',
+      '-rw-r--r-- root/root ./usr/lib/systemd/system/kontiki-renew.service',
+      '-rw-r--r-- root/root ./usr/lib/systemd/system/kontiki-renew.timer',
       '-rw-r--r-- root/root ./usr/lib/systemd/system/kontikid.service',
       '-rw-r--r-- root/root ./usr/share/doc/kontiki/copyright',
     ]);
@@ -104,22 +108,29 @@ describe.skipIf(spawnSync('sh', ['-c', 'command -v dpkg && command -v readelf'])
     expect(dpkg(`--install ${debianPackage('1.0.0-rc.1')}`).calls).toEqual([
       expect.stringMatching(/^groupadd --system .* kontiki$/),
       expect.stringMatching(/^useradd --system .* kontiki$/),
+      expect.stringMatching(/^groupadd --system .* kontiki-renew$/),
+      expect.stringMatching(/^useradd --system .* kontiki-renew$/),
       reload,
     ]);
     expect(dpkg('--verify').printed).toBe('');
     expect(sh("grep -ho '^ExecStart=[^ ]*' root/usr/lib/systemd/system/*")).toBe(
-      'ExecStart=/usr/bin/kontikictl\nExecStart=/usr/bin/kontikid',
+      'ExecStart=/usr/bin/kontikictl\nExecStart=/usr/bin/kontikictl\nExecStart=/usr/bin/kontikid',
     );
     const wants = 'root/etc/systemd/system/multi-user.target.wants';
     const kept = 'root/var/lib/kontiki/db root/var/lib/kontiki-backup/full root/etc/default/kontikid';
-    sh(`mkdir -p ${wants} $(dirname ${kept}); echo kept | tee ${kept}; touch running/kontikid.service`);
+    sh(
+      `mkdir -p ${wants} $(dirname ${kept}); echo kept | tee ${kept}; touch running/kontikid.service running/kontiki-renew.timer`,
+    );
     sh(`ln -s "$HOME/root/usr/lib/systemd/system/kontikid.service" ${wants}`);
 
     const upgrade = dpkg(`--refuse-downgrade --install ${debianPackage('1.0.0')}`);
     expect(upgrade.calls).toEqual([reload]);
     expect(upgrade.printed.match(/systemctl .*/g)).toEqual(['systemctl restart kontikid.service']);
 
-    expect(dpkg('--remove kontiki').calls).toEqual(['systemctl stop kontiki-backup.service kontikid.service', reload]);
+    expect(dpkg('--remove kontiki').calls).toEqual([
+      'systemctl stop kontiki-backup.service kontiki-renew.service kontiki-renew.timer kontikid.service',
+      reload,
+    ]);
     expect(sh(`ls ${wants}`)).toBe('kontikid.service');
     expect(dpkg('--purge kontiki').calls).toEqual([reload]);
     expect(sh(`ls ${wants}; cat ${kept}`)).toBe('kept\nkept\nkept');

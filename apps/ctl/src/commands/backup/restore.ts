@@ -36,7 +36,8 @@ async function restoreDirectory(invocation: Invocation): Promise<void> {
   if (usersFrom !== undefined && usersFrom !== 'before' && usersFrom !== 'after') {
     throw badArguments(`--users-from must be before or after, not ${usersFrom}`);
   }
-  const isOneOfSeveral = flags.text('initial-cluster').includes(',');
+  const member = await newMemberOptions(invocation);
+  const isOneOfSeveral = member.initialCluster?.includes(',') === true;
   const onPlan = (position: Position): void => {
     if (!isOneOfSeveral || !isRelativePoint(flags.text('at'))) return;
     const reason = 'all members of a cluster must be restored at the same point';
@@ -50,7 +51,7 @@ async function restoreDirectory(invocation: Invocation): Promise<void> {
   const { dataDirectory, clusterId } = await runOffline(invocation, 'restore', (options) =>
     restoreSnapshot({
       ...options,
-      ...newMemberOptions(flags),
+      ...member,
       file: `${flags.text('from')}/${full.file.name}`,
       opened: snapshot,
       changes,
@@ -63,6 +64,7 @@ async function restoreDirectory(invocation: Invocation): Promise<void> {
     host.stdout.write(`Its revision is ${revision + bumpRevision} now, and all history counts as compacted\n`);
   }
   for (const note of notes) host.stdout.write(`${note}\n`);
+  if (point.accessWarning !== undefined) host.stdout.write(`Warning: ${point.accessWarning}\n`);
   if (isOneOfSeveral && clusterId.toString(16) === full.clusterId) {
     host.stdout.write(
       'The restored cluster has the id of the old one, so a member of etcd or of an earlier release that still has its old data can join and spread it. ' +

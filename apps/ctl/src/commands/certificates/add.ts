@@ -1,8 +1,9 @@
 import { existsSync } from 'node:fs';
 import { rpc } from '@kontiki/proto';
 import { checkNewName } from '../../certificates/cluster-folder.js';
-import { type Bootstrap, memberFiles, startCommand } from '../../certificates/folder-files.js';
+import { type Bootstrap, configuration, memberFiles, startCommand } from '../../certificates/folder-files.js';
 import { checkMembers, type MemberUrls, parseMember } from '../../certificates/member-address.js';
+import { inheritSettings } from '../../certificates/shared-settings.js';
 import type { Run } from '../../command-line/command.js';
 import { Administrator, openFolder } from './administrator.js';
 import { lifetimeOf } from './flag-values.js';
@@ -33,7 +34,9 @@ export const add: Run = async (invocation) => {
   checkMembers([member], existing);
   const peers = others.flatMap((other) => other.peerURLs.map((url) => ({ name: other.name, peerUrl: url })));
   const bootstrap: Bootstrap = { members: [...peers, member], state: 'existing' };
-  const files = await memberFiles(member, { authority, trusted: await folder.trustedBy('member'), validMs, bootstrap });
+  const text = configuration(member, bootstrap);
+  const { text: config, notes } = await inheritSettings(folder, member, { text, others: existing });
+  const files = await memberFiles(member, { authority, trusted: await folder.trustedBy('member'), validMs, config });
 
   // A learner that never starts costs no vote.
   const request = { peerURLs: [peerUrl], isLearner: true, autoPromote: true };
@@ -44,4 +47,5 @@ export const add: Run = async (invocation) => {
    ${folder.at(name)} to ${member.hosts[0]}: ${startCommand(name)}
 Kontiki promotes it when it has kept up for a minute. With etcd: kontikictl member promote ${added.ID.toString(16)}
 `);
+  for (const note of notes) host.stdout.write(`${note}\n`);
 };

@@ -37,6 +37,16 @@ the CA. Without --new-key, only .crt files and browser.p12 change. The cluster d
 With --ca-cert, the arguments are certificate files that this CA issued, or the CA's own file. To import a CA that was
 renewed elsewhere, such as an intermediate CA, run \`cert renew ca --ca-cert FILE\`.
 `;
+const AUTO_RENEW = `
+Run it from a timer, on the machine that has the cluster folder. It renews each certificate in the last third of its
+lifetime, copies new files, and checks that the members serve them. It skips deleted users and removed members, and
+refuses an outdated folder. If a run fails or is interrupted, the next one continues.
+
+The program of --copy runs once for each member or client that has new files, with their paths as its arguments. It gets
+the variables CERT_NAME, CERT_KIND (member or client) and, for a member, CERT_HOST. It must fail if the copy fails.
+
+The exit code is 1 if a certificate could not be renewed or copied, or if the CA expires soon.
+`;
 const REPLACE = `
 Each step checks on every member that the one before has taken effect, and otherwise changes nothing. After each step,
 copy the .crt files to the members and clients. If a step is interrupted, run it again.
@@ -80,6 +90,13 @@ export const clusterCommand: Command = {
       flags: [DIR, VALID_FOR, CA_KEY],
       check: accepts(1),
       load: async () => explained((await import('./add.js')).add),
+    },
+    {
+      use: 'configure',
+      summary: "Writes the folder's settings.yml into each config.yml, and keeps the lines that you have added there",
+      flags: [DIR],
+      check: accepts(0),
+      load: async () => explained((await import('./configure.js')).configure),
     },
     {
       use: 'sync',
@@ -146,6 +163,24 @@ export const certCommand: Command = {
         { name: 'add-usage', type: 'strings', choices: ['client', 'server'], usage: 'usages to add: client, server' },
       ],
       load: async () => explained((await import('./renew.js')).renew),
+    },
+    {
+      use: 'auto-renew',
+      summary: 'Renews the certificates that are due, copies them, and checks the members',
+      description: AUTO_RENEW,
+      examples: 'kontikictl cert auto-renew --copy ./copy-certificates',
+      flags: [
+        ...[DIR, CA_KEY],
+        { name: 'copy', type: 'string', isRequired: true, usage: 'program that copies files to a member or client' },
+        {
+          name: 'skip',
+          type: 'strings',
+          usage: 'members and clients that are neither renewed nor reported as missing',
+        },
+        { name: 'valid-for', type: 'string', usage: 'lifetime of renewed certificates (default: the same as before)' },
+      ],
+      check: accepts(0),
+      load: async () => explained((await import('./auto-renew.js')).autoRenew),
     },
     {
       use: 'replace-ca <step>',

@@ -1,10 +1,25 @@
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import { pemOf } from '../../certificates/chain.js';
-import { ADMIN, ClusterFolder, checkNewName, shellWord, trustedPart } from '../../certificates/cluster-folder.js';
+import {
+  ADMIN,
+  ClusterFolder,
+  checkNewName,
+  SETTINGS_FILE,
+  shellWord,
+  trustedPart,
+} from '../../certificates/cluster-folder.js';
 import type { Files } from '../../certificates/durable-files.js';
-import { type Bootstrap, clientFiles, memberFiles, startCommand } from '../../certificates/folder-files.js';
+import {
+  type Bootstrap,
+  clientFiles,
+  configuration,
+  memberFiles,
+  startCommand,
+} from '../../certificates/folder-files.js';
 import { checkMembers, parseMember } from '../../certificates/member-address.js';
+import { parseSettings } from '../../certificates/settings-text.js';
+import { configure, DEFAULT_SETTINGS } from '../../certificates/shared-settings.js';
 import type { Run } from '../../command-line/command.js';
 import { CONNECTION_FLAGS, lifetimeOf, refuseFlags } from './flag-values.js';
 import { nextAuthority } from './open-authority.js';
@@ -17,13 +32,17 @@ export const init: Run = async (invocation) => {
   for (const { name } of members) checkNewName(name);
   checkMembers(members);
   const validMs = lifetimeOf(flags);
-  const folder = await ClusterFolder.create(flags.text('dir'), members, async (planned) => {
+  const folder = await ClusterFolder.create(flags.text('dir'), members, DEFAULT_SETTINGS, async (planned) => {
     const authority = await nextAuthority(invocation);
     const { chain, keyText } = authority;
     const bootstrap: Bootstrap = { members, state: 'new', token: `cluster-${randomBytes(8).toString('hex')}` };
-    const options = { authority, trusted: trustedPart(chain, 'member'), validMs, bootstrap };
+    const options = { authority, trusted: trustedPart(chain, 'member'), validMs };
+    const shared = parseSettings(DEFAULT_SETTINGS);
     const folders = new Map<string, Files>([[join('ca', '1'), { 'ca.crt': pemOf(chain), 'ca.key': keyText }]]);
-    for (const member of members) folders.set(member.name, await memberFiles(member, options));
+    for (const member of members) {
+      const config = configure(configuration(member, bootstrap), member.name, { shared });
+      folders.set(member.name, await memberFiles(member, { ...options, config }));
+    }
     const root = await authority.issue({ CN: 'root' }, { hosts: [], usages: ['client'] }, validMs);
     return folders.set(ADMIN, clientFiles(root, chain, planned.environment(ADMIN)));
   });
@@ -34,6 +53,8 @@ export const init: Run = async (invocation) => {
   host.stdout.write(`1. Copy each member's folder to its machine, and start the member beside the folder:
 ${starts.join('')}2. Enable authentication: ${folder.command('cluster enable-auth')}
 3. Work as root: . ${shellWord(folder.at(ADMIN, 'env'))}
+4. Renew the certificates from a timer, or they all expire after ${flags.text('valid-for')}: kontikictl cert auto-renew --help
+Emergency compaction is on: old history is dropped before it fills the database. See ${folder.at(SETTINGS_FILE)}.
 Keep ${folder.path} secret and backed up: it has the key of the CA.
 `);
 };

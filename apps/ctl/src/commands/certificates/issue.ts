@@ -44,6 +44,7 @@ export const issue: Run = async (invocation) => {
   const browser = flags.isOn('person') && (await browserFiles(name, { authority, validMs: lifetimeOf(flags) }));
   const password = isOffline ? undefined : await prepareLogin(invocation, folder, name);
   if (!flags.isOn('no-login')) await recordLogin(invocation, folder, user);
+  else await folder.update({ withoutLogin: [...new Set([...(folder.state.withoutLogin ?? []), name])] });
   await folder.createFolder(name, {
     ...clientFiles(identity, await folder.trustedBy('client'), folder.environment(name)),
     ...browser,

@@ -15,6 +15,7 @@ import {
 } from '../../certificates/chain.js';
 import type { ClusterFolder } from '../../certificates/cluster-folder.js';
 import { replaceFile } from '../../certificates/durable-files.js';
+import { absenceRemedy, absentClients } from '../../certificates/issued-logins.js';
 import { parseHost } from '../../certificates/member-address.js';
 import type { Scope } from '../../certificates/signing.js';
 import type { Invocation, Run } from '../../command-line/command.js';
@@ -82,6 +83,11 @@ async function renewHolders(invocation: Invocation, folder: ClusterFolder, added
     host.stdout.write(`${file} is a new key\n`);
   }
   await write(invocation, new Map([...caFiles, ...renewed]));
+  for (const { name } of args.length === 0 ? await absentClients(folder) : []) {
+    host.stdout.write(
+      `Warning: ${name} is not in the folder, and was not renewed. Unless it has left or its key has leaked, ${absenceRemedy(folder, name)}\n`,
+    );
+  }
   host.stdout.write(`Copy each file to its member or client. ${caFiles.size > 0 ? RESTART : 'Members need no restart.'}
 Then: ${folder.command('cert check')}\n`);
   if (replacesKey) host.stdout.write(`Old keys stay valid. To revoke them, ${revocationRemedy(folder)}\n`);

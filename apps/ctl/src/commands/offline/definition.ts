@@ -49,6 +49,11 @@ export const newMemberFlags: readonly Flag[] = [
     usage: 'peer URLs of the restored member',
   },
   { name: 'name', type: 'string', initial: 'default', usage: 'name of the restored member' },
+  {
+    name: 'cluster-dir',
+    type: 'string',
+    usage: 'folder of cluster init, which supplies the members, their peer URLs and their settings',
+  },
 ];
 
 export const snapshotFileCommands: readonly Command[] = [

@@ -1,7 +1,6 @@
 import { type RestoreOptions, restoreSnapshot, snapshotStatus } from '@kontiki/datadir/offline';
-import type { Run } from '../../command-line/command.js';
-import type { Flags } from '../../command-line/flag.js';
-import { badArguments } from '../../exit.js';
+import type { Invocation, Run } from '../../command-line/command.js';
+import { badArguments, Exit, ExitCode } from '../../exit.js';
 import { fetchSnapshot } from '../storage/snapshot-object.js';
 import { type OfflineOptions, offlinePrinter, runOffline } from './run-offline.js';
 
@@ -22,11 +21,12 @@ export const restore: Run = async (invocation) => {
   const bumpRevision = flags.number('bump-revision');
   const markCompacted = flags.isOn('mark-compacted');
   if (bumpRevision > 0 !== markCompacted) throw badArguments('--mark-compacted required if --revision-bump > 0');
+  const member = await newMemberOptions(invocation);
   await using fetched = await fetchSnapshot(invocation, file);
   const restored = (options: OfflineOptions): Promise<unknown> =>
     restoreSnapshot({
       ...options,
-      ...newMemberOptions(flags),
+      ...member,
       file,
       ...(fetched === undefined ? {} : { opened: fetched.file }),
       bumpRevision,
@@ -38,8 +38,9 @@ export const restore: Run = async (invocation) => {
 };
 
 /** The values of `newMemberFlags`. */
-export function newMemberOptions(flags: Flags): Omit<RestoreOptions, 'file'> {
-  return {
+export async function newMemberOptions(invocation: Invocation): Promise<Omit<RestoreOptions, 'file'>> {
+  const { flags } = invocation;
+  const given = {
     ...(flags.text('data-dir') === '' ? {} : { dataDirectory: flags.text('data-dir') }),
     ...(flags.text('wal-dir') === '' ? {} : { walDirectory: flags.text('wal-dir') }),
     name: flags.text('name'),
@@ -47,4 +48,11 @@ export function newMemberOptions(flags: Flags): Omit<RestoreOptions, 'file'> {
     initialClusterToken: flags.text('initial-cluster-token'),
     initialAdvertisePeerUrls: flags.text('initial-advertise-peer-urls'),
   };
+  if (!flags.isSet('cluster-dir')) return given;
+  const { prepareRestoredMember } = await import('../certificates/restored-member.js');
+  try {
+    return { ...given, ...(await prepareRestoredMember(invocation)) };
+  } catch (cause) {
+    throw cause instanceof Exit ? cause : new Exit(ExitCode.Error, (cause as Error).message, { cause });
+  }
 }

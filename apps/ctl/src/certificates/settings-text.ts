@@ -1,0 +1,78 @@
+/*
+ * Reads settings from YAML, and keeps the shared ones in a member's config.yml up to date.
+ *
+ * They stand under YAML's merge key at the top of the file. So any line of the operator's overrides them without
+ * repeating a key, which earlier releases refuse. Each line repeats its value in a comment, which reveals an edit.
+ */
+import { isDeepStrictEqual } from 'node:util';
+import { isAlias, isMap, isScalar, isSeq, parseDocument } from 'yaml';
+
+const HEADING =
+  '# Settings of the whole cluster. A line at the end of this file overrides them for this member.\n<<:\n';
+const GENERATED_LINE = /^ {2}[a-z-]+: (.+) # settings\.yml has \1\n/gm;
+/** Ends an alias that contains itself. */
+const MAX_DEPTH = 8;
+
+/** Values as YAML on one line, by their keys. A key within a block is named BLOCK.KEY. */
+export type Settings = ReadonlyMap<string, string>;
+
+/** As for a member, the last value of a key counts, and keys without a value are ignored. @throws Error */
+export function parseSettings(text: string): Settings {
+  const document = parseDocument(text, { schema: 'failsafe', uniqueKeys: false });
+  const [broken] = document.errors;
+  if (broken !== undefined) throw new Error(broken.message.split(':\n')[0]);
+  if (document.contents !== null && !isMap(document.contents))
+    throw new Error('it does not consist of keys and values');
+  const settings = new Map<string, string>();
+  const read = (given: unknown, path: readonly string[], depth: number): void => {
+    if (depth > MAX_DEPTH) throw new Error('it is nested too deeply');
+    const node = isAlias(given) ? given.resolve(document) : given;
+    if (isMap(node)) {
+      const merges = node.items.filter(({ key }) => String(key) === '<<');
+      const sources = merges.flatMap(({ value }) => (isSeq(value) ? value.items : [value]));
+      for (const source of sources.toReversed()) read(source, path, depth + 1);
+      for (const pair of node.items)
+        if (!merges.includes(pair)) read(pair.value, [...path, String(pair.key)], depth + 1);
+    } else if (isSeq(node)) {
+      settings.set(path.join('.'), JSON.stringify(node.toJS(document)));
+    } else if (isScalar(node) && node.value) {
+      settings.set(path.join('.'), node.type === 'PLAIN' ? String(node.value) : JSON.stringify(node.value));
+    }
+  };
+  read(document.contents, [], 0);
+  return settings;
+}
+
+export function unquoted(value: string): string {
+  return value.startsWith('"') ? (JSON.parse(value) as string) : value;
+}
+
+/**
+ * A config.yml with these shared settings, except those that it sets itself.
+ *
+ * @param inherited  further settings, which from now on count as the operator's lines
+ * @throws Error if the file is invalid, or has a form to which no lines can be added
+ */
+export function withSettings(text: string, shared: Settings, inherited: Settings = new Map()): string {
+  if (text.includes('\r\n'))
+    return withSettings(text.replaceAll('\r\n', '\n'), shared, inherited).replaceAll('\n', '\r\n');
+  const rest = text.replace(GENERATED_LINE, '');
+  const own = parseSettings(rest);
+  const taken = new Set([...own.keys()].map(spellingOf));
+  const added = [...new Map([...shared, ...inherited])].filter(([key]) => !taken.has(spellingOf(key)));
+  const lines = added.map(
+    ([key, value]) => `  ${key}: ${value}${inherited.has(key) ? '' : ` # settings.yml has ${value}`}\n`,
+  );
+  const withBlock = /^<<:\n/m.test(rest) ? rest : rest.replace(/^(?=["'\w])/m, HEADING);
+  const result = withBlock
+    .replace(/^<<:\n/m, (key) => key + lines.join(''))
+    // etcd rejects a merge key without a value.
+    .replace(/^(?:# Settings of the whole.*\n)?<<:\n(?!(?: *(?:#.*)?\n)* +[^\s#])/m, '');
+  if (isDeepStrictEqual(parseSettings(result), new Map([...added, ...own]))) return result;
+  throw new Error('its keys are not at the start of their lines');
+}
+
+/** A member also accepts `max_learners`, `maxLearners` and `ETCD_MAX_LEARNERS`. */
+function spellingOf(key: string): string {
+  return key.replace(/^(?:ETCD|KONTIKI)_|[-_\s]/g, '').toLowerCase();
+}
