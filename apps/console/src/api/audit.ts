@@ -13,6 +13,8 @@ export interface AuditLine {
   readonly revision?: number;
   readonly target?: Readonly<Record<string, unknown>>;
   readonly keys?: readonly string[];
+  /** Present if the line counts the repetitions of a refused call. */
+  readonly repeats?: number;
 }
 
 /** The reasons why a searched stretch of a log may lack calls. Each is a count. */
@@ -23,6 +25,8 @@ interface AuditPage extends Readonly<Partial<Record<(typeof GAPS)[number], numbe
   readonly lines?: readonly AuditLine[];
   readonly next?: string | undefined;
   readonly since?: string;
+  /** Only the last page has any. */
+  readonly expired?: number;
   readonly keys?: 'plain' | 'hashed' | 'off';
   readonly problem?: 'off' | 'busy' | 'unreadable' | 'unreachable' | 'unsupported' | undefined;
 }
@@ -35,7 +39,7 @@ export interface MemberSearch extends AuditPage {
 }
 
 type Source = Pick<Gateway, 'file'>;
-type Query = { readonly text: string } | { readonly revisions: string };
+type Query = Readonly<Record<'text' | 'since' | 'before', string>> | { readonly revisions: string };
 
 /** One step of a search ends at either limit. */
 const MAX_PAGES = 32;

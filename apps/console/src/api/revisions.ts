@@ -16,10 +16,36 @@ export interface WrittenTime {
   readonly isUpperBound: boolean;
   /** Present if only a period is known. */
   readonly earliest?: Date;
+  /** Whether it is the time of the call in the audit log. */
+  readonly isExact?: boolean;
 }
 
-/** @returns `undefined` for a revision that did not exist yet when `revisions` was read */
-export function timeOf({ times }: Revisions, revision: number): WrittenTime | undefined {
+/**
+ * When a revision was written. No revision gets a later time than a newer one, although the member's samples are a few
+ * seconds late, and the audit logs are from several clocks.
+ *
+ * @param audited  the milliseconds since 1970 that audit logs have for revisions
+ * @returns `undefined` for a revision that did not exist yet when `revisions` was read
+ */
+export function timeOf(
+  revisions: Revisions,
+  revision: number,
+  audited: ReadonlyMap<number, number> = new Map(),
+): WrittenTime | undefined {
+  let [latestMs, previous] = [Number.POSITIVE_INFINITY, 0];
+  for (const [known, atMs] of audited) {
+    if (known >= revision) latestMs = Math.min(latestMs, atMs);
+    else previous = Math.max(previous, known);
+  }
+  if (audited.has(revision))
+    return { date: new Date(latestMs), isUpperBound: false, isExact: latestMs === audited.get(revision) };
+  const clamp = (date: Date): Date =>
+    new Date(Math.min(latestMs, Math.max(date.getTime(), audited.get(previous) ?? 0)));
+  const time = sampledTimeOf(revisions, revision);
+  return time && { ...time, date: clamp(time.date), ...(time.earliest && { earliest: clamp(time.earliest) }) };
+}
+
+function sampledTimeOf({ times }: Revisions, revision: number): WrittenTime | undefined {
   const at = times.findIndex(([known]) => known >= revision);
   if (at < 0) return undefined;
   const [, seconds, earliest] = times[at]!;

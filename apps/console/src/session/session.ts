@@ -28,6 +28,7 @@ interface Settings {
 
 /** A signed token is refused after each change of users or roles. A watch has these texts with another code. */
 const NEEDS_LOGIN = /user name is empty|revision of auth store is old|invalid auth token/;
+const MAX_AUDITED_TIMES = 2000;
 
 /** The connection to the member, and what all pages share. */
 export class Session {
@@ -45,6 +46,7 @@ export class Session {
   readonly router: Router = new Router();
   readonly settings: Settings;
   readonly #revisions = signal<Revisions>({ oldest: 1, newest: 1, times: [] });
+  readonly #auditedTimes = signal<ReadonlyMap<number, number>>(new Map());
   #reading: Promise<Revisions> | undefined;
   readonly #user = signal('');
   readonly #rights = signal(Rights.ALL);
@@ -159,11 +161,23 @@ export class Session {
     return this.#revisions;
   }
 
+  /** The milliseconds since 1970 of the revisions that were found in an audit log. All pages show the same times. */
+  get auditedTimes(): ReadonlySignal<ReadonlyMap<number, number>> {
+    return this.#auditedTimes;
+  }
+
+  addAuditedTimes(times: readonly (readonly [revision: number, atMs: number])[]): void {
+    this.#auditedTimes.value = new Map([...this.#auditedTimes.peek(), ...times].slice(-MAX_AUDITED_TIMES));
+  }
+
   /** Concurrent calls share one request. @throws GatewayError */
   readRevisions(): Promise<Revisions> {
     this.#reading ??= this.gateway
       .file<Revisions>('revisions.json')
       .then((revisions) => {
+        // After a restore, the member's record begins anew, and revisions repeat.
+        if (String(revisions.times[0]) !== String(this.#revisions.peek().times[0]))
+          this.#auditedTimes.value = new Map();
         this.#revisions.value = revisions;
         return revisions;
       })

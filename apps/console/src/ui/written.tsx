@@ -12,9 +12,9 @@ export function Written({ revision }: { readonly revision: number }): JSX.Elemen
     // Without it the page says less, but is complete.
     if (revision > revisions.newest) session.readRevisions().catch(() => {});
   }, [session, revision]);
-  const time = timeOf(revisions, revision);
+  const time = timeOf(revisions, revision, session.auditedTimes.value);
   if (time === undefined) return null;
-  const { date, isUpperBound, earliest } = time;
+  const { date, isUpperBound, earliest, isExact } = time;
   const text = timeText(date);
   if (isUpperBound)
     return (
@@ -23,8 +23,8 @@ export function Written({ revision }: { readonly revision: number }): JSX.Elemen
       </span>
     );
   return (
-    <time dateTime={date.toISOString()} class="muted written">
-      {earliest === undefined ? text : `${timeText(earliest)} – ${text}`}
+    <time dateTime={date.toISOString()} class="muted written" title={isExact ? undefined : t('time.estimated')}>
+      {earliest === undefined ? `${isExact ? '' : '~'}${text}` : `${timeText(earliest)} – ${text}`}
     </time>
   );
 }

@@ -111,6 +111,18 @@ describe.skipIf(launchOptions === undefined)('what the console says about a chan
     await web.picture('upload-difference');
   });
 
+  it('warns in the banner while a prefix is at its quota', async () => {
+    await open('');
+    await web.put('full/a', '1');
+    await web.call('quota/set', { quota: { prefix: btoa('full/'), maxKeys: 1 } });
+    await web.open('#/cluster');
+    await see('1 of 1');
+    expect(await web.page.locator('.health.warning').allInnerTexts()).toEqual([
+      expect.stringContaining('full/ (100%)'),
+    ]);
+    await web.picture('quota-banner');
+  });
+
   it('names who deleted a key through another member, and the members that it did not search', async () => {
     const env = (name: string) => (name === 'm3' ? {} : { ETCD_AUDIT_LOG: 'audit.log' });
     const cluster = await Cluster.start({ size: 3, kind: 'kontiki', env, flags: ['--bcrypt-cost=4'] });
@@ -148,7 +160,13 @@ describe.skipIf(launchOptions === undefined)('what the console says about a chan
     await expect.poll(users, { timeout: 30_000 }).toEqual(['ann', 'bob', 'ann']);
     for (const text of ['m3 Not searched: it keeps no audit log', 'No change (comparison failed)']) await see(text);
     await audit.locator('table').scrollIntoViewIfNeeded();
+    await audit.getByRole('searchbox').fill('team/a bob');
+    await audit.getByLabel('From').fill('2020-01-01T00:00');
+    await expect.poll(users, { timeout: 30_000 }).toEqual(['bob']);
+    await audit.locator('table').scrollIntoViewIfNeeded();
     await web.picture('audit');
+    await audit.getByLabel('Before').fill('2020-01-02T00:00');
+    await see('No call matches');
     await page.getByRole('button', { name: /robot/ }).last().click();
     await page.getByRole('menuitem', { name: 'Password' }).click();
     await page.locator('dialog input').fill('new');
@@ -163,6 +181,13 @@ describe.skipIf(launchOptions === undefined)('what the console says about a chan
       'by ann',
       'author unknown',
     ]);
+    await web.put('team/a', '2');
+    await expect.poll(() => page.getByText('by ann').count(), { timeout: 30_000 }).toBe(2);
+    const times = (selector: string) =>
+      page.locator(selector).evaluateAll((all) => all.map((each) => each.getAttribute('datetime')));
+    const history = await times('.versions time');
+    expect(history).toEqual(history.toSorted().reverse());
+    expect(new Set(await times('.facts time'))).toEqual(new Set([history[0]]));
     await web.picture('authors');
     expect(web.complaints).toEqual([]);
   });

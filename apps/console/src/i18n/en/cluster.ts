@@ -42,12 +42,16 @@ export const cluster = {
   'disarm.explained': 'Allows writes again. If the cause remains, the alarm returns with the next write.',
   'disarm.none': 'There are no alarms.',
   'disarm.purpose': 'Accepts writes again when the cause of the alarm is gone.',
+  'health.database': 'The database uses {percent}% of its quota.',
+  'health.databaseRemedy': 'Writes stop when it is full. kontikictl doctor shows how to make room.',
   'health.electing': 'An election normally takes a few seconds.',
   'health.good': 'The cluster is healthy.',
   'health.noLeader': 'There is no leader.',
   'health.noLeaderExplained':
     'Nothing can be written until one is elected. That takes {needed} of {voters} members; this one is connected to {connected}, itself included.',
   'health.noLogin': 'Until then nobody can log in. Without a login, this is all that the member tells.',
+  'health.prefixes': 'Prefixes at or near their quota: {prefixes}.',
+  'health.prefixesRemedy': 'Writes that would exceed a quota fail. Delete keys, or raise it with kontikictl quota set.',
   'health.quorumRemedy':
     'Start them again with their data, or repair the network. Only if the data of most members is lost: restart one that has survived with --force-new-cluster (in a configuration file: “force-new-cluster: true”), then remove that setting. This removes all other members, and loses writes that only they had.',
   'health.remedy':

@@ -102,6 +102,7 @@ export const keys = {
   'review.title': 'Review the change',
   'time.unknown': 'time unknown',
   'time.before': 'before {time}',
+  'time.estimated': 'Estimated to within a few seconds',
   'time.hint': 'drag to see earlier keys',
   'time.now': 'Now',
   'time.slider': 'Revision at which the keys are shown',

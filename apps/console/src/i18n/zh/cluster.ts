@@ -39,12 +39,16 @@ export const cluster: Readonly<Record<keyof typeof english, string>> = {
   'disarm.explained': '重新允许写入。如果原因仍然存在，下一次写入时告警会再次出现。',
   'disarm.none': '没有告警。',
   'disarm.purpose': '在告警原因消除后重新接受写入。',
+  'health.database': '数据库已使用配额的 {percent}%。',
+  'health.databaseRemedy': '配额用尽后写入将停止。kontikictl doctor 会说明如何腾出空间。',
   'health.electing': '选举通常需要几秒钟。',
   'health.good': '集群运行正常。',
   'health.noLeader': '没有领导者。',
   'health.noLeaderExplained':
     '选出领导者之前无法写入。选举需要 {voters} 个成员中的 {needed} 个；此成员（含自身）已连接 {connected} 个。',
   'health.noLogin': '在此之前任何人都无法登录。未登录时，该成员只提供以上信息。',
+  'health.prefixes': '已达到或接近配额的前缀：{prefixes}。',
+  'health.prefixesRemedy': '超出配额的写入会失败。请删除键，或用 kontikictl quota set 提高配额。',
   'health.quorumRemedy':
     '请使用原有数据重新启动它们，或修复网络。仅当多数成员的数据已丢失时：使用 --force-new-cluster（在配置文件中为“force-new-cluster: true”）重新启动一个幸存的成员，然后删除该设置。这会移除所有其他成员，仅存于这些成员上的写入将丢失。',
   'health.remedy': '请使用原有数据重新启动它们，或修复网络。仅当数据已丢失时才移除成员，然后添加新成员。',

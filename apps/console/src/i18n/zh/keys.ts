@@ -101,6 +101,7 @@ export const keys: Readonly<Record<keyof typeof english, string>> = {
   'review.title': '确认更改',
   'time.unknown': '时间未知',
   'time.before': '{time} 之前',
+  'time.estimated': '估计值，误差为几秒',
   'time.hint': '拖动可查看以前的键',
   'time.now': '现在',
   'time.slider': '显示键的修订版本',

@@ -7,7 +7,7 @@ export function AuditCoverage({ searches }: { readonly searches: readonly Member
   return (
     <div class="coverage">
       {searches.map((search) => {
-        const { id, name, since, next, problem, keys = 'plain' } = search;
+        const { id, name, since, next, expired, problem, keys = 'plain' } = search;
         const limits = [
           problem !== undefined ? t(`audit.problem.${problem}`) : next !== undefined && t('audit.partial'),
           keys !== 'plain' && t(`audit.keys.${keys}`),
@@ -15,7 +15,8 @@ export function AuditCoverage({ searches }: { readonly searches: readonly Member
         ].filter(Boolean);
         return (
           <p key={id} class={limits.length > 0 ? 'note' : 'muted'}>
-            <strong>{name}</strong> {since && t('audit.since', { time: timeText(new Date(since)) })} {limits.join(' ')}
+            <strong>{name}</strong> {since && t('audit.since', { time: timeText(new Date(since)) })}{' '}
+            {expired ? t('audit.expired', { count: expired }) : ''} {limits.join(' ')}
           </p>
         );
       })}

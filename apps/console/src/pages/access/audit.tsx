@@ -21,15 +21,20 @@ export function Audit(): JSX.Element {
   const { gateway } = useSession();
   const task = useTask();
   const [text, setText] = useState('');
+  const [range, setRange] = useState({ since: '', before: '' });
+  const [since, before] = [isoTimeOf(range.since), isoTimeOf(range.before)];
+  const isFiltered = text + since + before !== '';
   const [reloads, setReloads] = useState(0);
   const [searches, setSearches] = useState<readonly MemberSearch[]>();
-  const outdated = useMemo(() => new AbortController(), [text, reloads]);
+  const outdated = useMemo(() => new AbortController(), [text, since, before, reloads]);
   const search = (from?: readonly MemberSearch[]): Promise<void> =>
     task.run(async () => {
       const { signal } = outdated;
       try {
-        const before = from ?? (await startSearches(gateway, signal));
-        const after = await Promise.all(before.map((each) => continueSearch(gateway, each, { text }, signal)));
+        const started = from ?? (await startSearches(gateway, signal));
+        const after = await Promise.all(
+          started.map((each) => continueSearch(gateway, each, { text, since, before }, signal)),
+        );
         if (!signal.aborted) setSearches(after);
       } catch (error) {
         if (!signal.aborted) throw error;
@@ -39,12 +44,14 @@ export function Audit(): JSX.Element {
     .flatMap(({ name, lines }) =>
       lines.map((line) => ({ ...line, member: name, effect: effectText(line), date: new Date(line.time) })),
     )
+    // A member of release 0.3.0 ignores the range.
+    .filter(({ time }) => (since === '' || time >= since) && (before === '' || time < before))
     .sort((a, b) => b.date.getTime() - a.date.getTime());
   const [page, pager, rewind] = usePages(shown, PAGE_ROWS);
   useEffect(() => {
     setSearches(undefined);
     rewind();
-    const timer = setTimeout(() => void search(), text === '' ? 0 : SETTLE_MS);
+    const timer = setTimeout(() => void search(), isFiltered ? SETTLE_MS : 0);
     return () => {
       clearTimeout(timer);
       outdated.abort();
@@ -59,6 +66,17 @@ export function Audit(): JSX.Element {
         <span class="space" />
         {!isOff && (
           <>
+            {(['since', 'before'] as const).map((bound) => (
+              <label key={bound} class="bar">
+                {t(`audit.range.${bound}`)}
+                <input
+                  type="datetime-local"
+                  max="9999-12-31T23:59"
+                  value={range[bound]}
+                  onInput={(event) => setRange({ ...range, [bound]: event.currentTarget.value })}
+                />
+              </label>
+            ))}
             <input
               type="search"
               class="short"
@@ -88,7 +106,7 @@ export function Audit(): JSX.Element {
           )}
         </p>
       )}
-      {isOff === false && shown.length === 0 && <p class="muted">{t(text === '' ? 'audit.empty' : 'audit.none')}</p>}
+      {isOff === false && shown.length === 0 && <p class="muted">{t(isFiltered ? 'audit.none' : 'audit.empty')}</p>}
       {shown.length > 0 && (
         <Scroller label={t('audit')}>
           <table class="log">
@@ -136,7 +154,13 @@ export function Audit(): JSX.Element {
   );
 }
 
-function effectText({ method, result, outcome, succeeded, revision = 0 }: AuditLine): string {
+/** @returns an empty text if the field has no time */
+function isoTimeOf(localTime: string): string {
+  return new Date(localTime).toJSON() ?? '';
+}
+
+function effectText({ method, result, outcome, succeeded, repeats, revision = 0 }: AuditLine): string {
+  if (repeats !== undefined) return t('audit.repeats', { count: repeats });
   // Release 0.2.0 logged what was requested.
   if (outcome === undefined) return result === 'OK' && /^KV\/(Txn|Delete)/.test(method!) ? t('audit.unrecorded') : '';
   const effect = outcome === 'changed' ? t('revision', { revision }) : t(`audit.${outcome}`);

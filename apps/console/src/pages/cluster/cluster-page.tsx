@@ -1,4 +1,5 @@
 import type { JSX } from 'preact';
+import { readQuotas } from '../../api/quotas.js';
 import { t } from '../../i18n/index.js';
 import { numberText } from '../../i18n/number-text.js';
 import { useSession } from '../../session/session.js';
@@ -9,6 +10,7 @@ import { Problem } from '../../ui/task.js';
 import { CertificateExpiry } from './certificate-expiry.js';
 import { type ClusterState, type MemberState, readCluster } from './cluster-state.js';
 import { ConsoleLink } from './console-link.js';
+import { quotaWarnings } from './full-quotas.js';
 import { Health } from './health.js';
 import { Load } from './load.js';
 import { LostQuorum } from './lost-quorum.js';
@@ -24,6 +26,8 @@ const REFRESH_MS = 3000;
 export function ClusterPage(): JSX.Element {
   const { gateway, settings, rights } = useSession();
   const { result: state, error, refresh: onChanged } = usePolling((signal) => readCluster(gateway, signal), REFRESH_MS);
+  // If the member does not respond, the error above says so.
+  const { result: quotas = [] } = usePolling((signal) => readQuotas(gateway, signal), REFRESH_MS);
   const { isRoot } = rights.value;
   const isReadOnly = settings.isReadOnly || !isRoot;
   return (
@@ -34,12 +38,12 @@ export function ClusterPage(): JSX.Element {
       {state === undefined && error === undefined && <Loading />}
       {state !== undefined && (
         <>
-          {error === undefined && <Health state={state} />}
+          {error === undefined && <Health state={state} warnings={quotaWarnings(state, quotas)} />}
           <CertificateExpiry members={state.members} />
           <Rebuilds />
           <Facts state={state} />
           <Members state={state} isReadOnly={isReadOnly} onChanged={onChanged} />
-          <Quotas />
+          <Quotas quotas={quotas} />
           {isRoot && <Maintenance state={state} isReadOnly={isReadOnly} onChanged={onChanged} />}
           <Load />
           {isRoot && <SlowRequests />}

@@ -2,18 +2,21 @@ import { assessHealth } from '@kontiki/diagnosis';
 import type { ComponentChildren, JSX } from 'preact';
 import { t } from '../../i18n/index.js';
 import type { ClusterState } from './cluster-state.js';
+import type { Warning } from './full-quotas.js';
 
 interface HealthProps {
   readonly state: Pick<ClusterState, 'members' | 'alarms'>;
+  readonly warnings?: readonly Warning[];
   readonly children?: ComponentChildren;
 }
 
 /** Whether the cluster works, and what to do if it does not. */
-export function Health({ state, children }: HealthProps): JSX.Element {
+export function Health({ state, warnings = [], children }: HealthProps): JSX.Element {
   const { members, alarms } = state;
   const hasLeader = members.some(({ isLeader }) => isLeader);
   const health = assessHealth(members, { hasLeader, hasAlarm: alarms.length > 0 });
-  const { level, voters, connected, needed, spare, isQuorumLost, troubles } = health;
+  const level = health.level === 'good' && warnings.length > 0 ? 'warning' : health.level;
+  const { voters, connected, needed, spare, isQuorumLost, troubles } = health;
   const silent = health.disconnected.map(nameOf);
   const unstarted = health.unstarted.map(nameOf);
   return (
@@ -53,6 +56,11 @@ export function Health({ state, children }: HealthProps): JSX.Element {
           <strong>{t('health.unstarted', { members: unstarted.join(', ') })}</strong> {t('health.unstartedRemedy')}
         </p>
       )}
+      {warnings.map(({ title, remedy }) => (
+        <p key={title}>
+          <strong>{title}</strong> {remedy}
+        </p>
+      ))}
       {level === 'good' && (
         <p>
           <strong>{t('health.good')}</strong> {t(voters === 1 ? 'health.single' : 'health.spare', { voters, spare })}

@@ -1,25 +1,17 @@
 import { showKey } from '@kontiki/transfer';
 import type { JSX } from 'preact';
-import { type Quota, readQuotas } from '../../api/quotas.js';
+import type { Quota } from '../../api/quotas.js';
 import { t } from '../../i18n/index.js';
 import { numberText } from '../../i18n/number-text.js';
-import { useSession } from '../../session/session.js';
 import { type Column, DataTable } from '../../ui/data-table.js';
-import { usePolling } from '../../ui/polling.js';
 import { sizeText } from '../../ui/size-text.js';
-
-const REFRESH_MS = 3000;
-/** The share of a limit at which the alert fires too. */
-const NEARLY_FULL = 0.8;
+import { NEARLY_FULL } from './full-quotas.js';
 
 type Format = (amount: number) => string;
 
 /** The usage and limits of the prefixes that have a quota. */
-export function Quotas(): JSX.Element | null {
-  const { gateway } = useSession();
-  // If the member does not respond, the page above says so.
-  const { result: quotas } = usePolling((signal) => readQuotas(gateway, signal), REFRESH_MS);
-  if (quotas === undefined || quotas.length === 0) return null;
+export function Quotas({ quotas }: { readonly quotas: readonly Quota[] }): JSX.Element | null {
+  if (quotas.length === 0) return null;
   const columns: readonly Column<Quota>[] = [
     { id: 'prefix', title: t('quotas.prefix'), sortKey: ({ prefix }) => prefix, cell: ({ prefix }) => showKey(prefix) },
     usageColumn(t('fact.size'), 'bytes', 'maxBytes', sizeText),

@@ -3,7 +3,7 @@ import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { AuditLine } from '../../api/audit.js';
 import type { KeyValue } from '../../api/range-response.js';
-import { t, timeText } from '../../i18n/index.js';
+import { t } from '../../i18n/index.js';
 import { useSession } from '../../session/session.js';
 import { Choice } from '../../ui/choice.js';
 import { Loading } from '../../ui/loading.js';
@@ -129,7 +129,7 @@ interface OriginProps {
   readonly authors: ReadonlyMap<number, AuditLine | undefined>;
 }
 
-/** When and by whom a version was written. The audit log has the more exact time. */
+/** When and by whom a version was written. */
 function Origin({ revision, authors }: OriginProps): JSX.Element {
   const line = authors.get(revision);
   if (line === undefined) {
@@ -140,12 +140,10 @@ function Origin({ revision, authors }: OriginProps): JSX.Element {
       </>
     );
   }
-  const { time, user, from = '' } = line;
+  const { user, from = '' } = line;
   return (
     <>
-      <time dateTime={time} class="muted written">
-        {timeText(new Date(time))}
-      </time>
+      <Written revision={revision} />
       <span class="written" title={from}>
         {user ? t('history.author', { user }) : t('history.anonymous', { from })}
       </span>

@@ -10,7 +10,8 @@ const DELAY_MS = 400;
  * @returns an entry for each revision that was looked up; its value is `undefined` if the author is unknown
  */
 export function useAuthors(revisions: readonly number[]): ReadonlyMap<number, AuditLine | undefined> {
-  const { gateway, rights } = useSession();
+  const session = useSession();
+  const { gateway, rights } = session;
   const { isRoot } = rights.value;
   const [authors, setAuthors] = useState<ReadonlyMap<number, AuditLine | undefined>>(new Map());
   const isNeeded = isRoot && revisions.some((revision) => !authors.has(revision));
@@ -22,6 +23,7 @@ export function useAuthors(revisions: readonly number[]): ReadonlyMap<number, Au
       const wanted = revisions.filter((revision) => !authors.has(revision));
       // After an error, the authors are shown as unknown.
       const lines = await readAuthors(gateway, wanted, closed.signal).catch(() => []);
+      session.addAuditedTimes(lines.map(({ revision, time }) => [revision!, Date.parse(time)]));
       const authorOf = (revision: number) => authors.get(revision) ?? lines.find((line) => line.revision === revision);
       if (!closed.signal.aborted) setAuthors(new Map(revisions.map((revision) => [revision, authorOf(revision)])));
     }, DELAY_MS);
