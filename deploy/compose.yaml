@@ -11,6 +11,10 @@ x-member: &member
   build: ..
   restart: unless-stopped
   stop_grace_period: 30s
+  # Docker's default keeps the whole log.
+  logging:
+    driver: json-file
+    options: { max-size: 20m, max-file: "5" }
 
 x-environment: &environment
   ETCD_LISTEN_CLIENT_URLS: http://0.0.0.0:2379

@@ -2,6 +2,16 @@ import type { File, FileSystem } from '@kontiki/std';
 import { join } from './directory.js';
 import { WINDOW_BYTES } from './segment-reader.js';
 
+/** Each crash can leave a tail. Older ones are deleted. */
+const MAX_SAVED_TAILS = 10;
+const SAVED_TAIL = /^([\da-f]{16}-[\da-f]{16}.*)\.broken(?:\.(\d+))?$/;
+
+interface SavedTail {
+  readonly name: string;
+  readonly segment: string;
+  readonly number: number;
+}
+
 /** An interrupted write that was removed from the end of a log. */
 export interface Repair {
   /** Path of the truncated file. */
@@ -27,7 +37,9 @@ export async function cutTail(
   contentEnd: number,
   sync: boolean,
 ): Promise<Repair> {
-  const keptAs = await freeName(fileSystem, join(directory, `${name}.broken`));
+  const earlier = await savedTails(fileSystem, directory);
+  const previous = earlier.findLast(({ segment }) => segment === name);
+  const keptAs = join(directory, `${name}.broken${previous === undefined ? '' : `.${previous.number + 1}`}`);
   const kept = await fileSystem.open(keptAs, 'create');
   try {
     await copy(file, offset, contentEnd, kept, 0);
@@ -39,6 +51,9 @@ export async function cutTail(
     await fileSystem.remove(keptAs).catch(() => {});
     throw error;
   }
+  // A file that cannot be deleted must not prevent the start. The next repair tries again.
+  for (const old of earlier.slice(0, 1 - MAX_SAVED_TAILS))
+    await fileSystem.remove(join(directory, old.name)).catch(() => {});
   if (sync) await fileSystem.syncDirectory(directory);
   await file.truncate(offset);
   return { segment: join(directory, name), offset, keptAs };
@@ -55,8 +70,11 @@ export async function copy(source: File, from: number, to: number, target: File,
   }
 }
 
-async function freeName(fileSystem: FileSystem, wanted: string): Promise<string> {
-  let name = wanted;
-  for (let i = 1; await fileSystem.exists(name); i++) name = `${wanted}.${i}`;
-  return name;
+/** Oldest first. */
+async function savedTails(fileSystem: FileSystem, directory: string): Promise<readonly SavedTail[]> {
+  const tails = (await fileSystem.list(directory)).flatMap((name) => {
+    const [, segment, number = 0] = SAVED_TAIL.exec(name) ?? [];
+    return segment === undefined ? [] : [{ name, segment, number: Number(number) }];
+  });
+  return tails.sort((a, b) => (a.segment === b.segment ? a.number - b.number : a.segment < b.segment ? -1 : 1));
 }
