@@ -92,7 +92,7 @@ export class AuditFiles implements LogTarget {
       this.#checkedGeneration = this.#file.generation;
       try {
         const files = await listRotated(this.#options.path, warn);
-        const isDone = await expire(files, this.#maxRotatedBytes, (fields) => this.#record(fields));
+        const isDone = await expire(files, this.#maxRotatedBytes, (records) => this.#record(records));
         if (!isDone) this.#checkedGeneration = undefined;
       } catch (error) {
         warn(error);
@@ -101,11 +101,11 @@ export class AuditFiles implements LogTarget {
     this.#expiring = undefined;
   }
 
-  #record(fields: ExpiryRecord): Promise<void> {
+  #record(records: readonly ExpiryRecord[]): Promise<void> {
     return this.#inTurn(async (chain) => {
-      await chain.append(Buffer.from(this.#ports.format(fields)));
+      await chain.append(Buffer.from(records.map(this.#ports.format).join('')));
       await this.#file.sync();
-      this.#lastExpiredLine = fields.lastLine;
+      this.#lastExpiredLine = records.at(-1)!.lastLine;
     });
   }
 

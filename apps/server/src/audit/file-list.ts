@@ -12,6 +12,9 @@ export interface ListedFile {
   readonly first: FirstLine;
 }
 
+/** Files are read in groups: one by one, a busy member would fill small files faster than they expire. */
+export const MAX_OPEN_FILES = 32;
+
 const OWN_SUFFIX = /^-\d{4}-\d\d-\d\dT[\d.-]{12}$/;
 /** A number, or the date of `dateext`. */
 const LOGROTATE_SUFFIX = /^(\.\d+|-\d{4}[\d-]{4,})$/;
@@ -33,10 +36,14 @@ export async function describeFile(path: string): Promise<ListedFile | undefined
 /** Lists the files before the current one, oldest first. One that is being copied or compressed appears once. */
 export async function listRotated(path: string, onUnreadable?: (error: unknown) => void): Promise<ListedFile[]> {
   const files = new Map<string, ListedFile>();
-  for (const name of (await readdir(dirname(path))).sort()) {
-    if (!isRotatedName(name.replace(/\.gz$/, ''), basename(path))) continue;
-    const file = await describeFile(join(dirname(path), name)).catch((error) => void onUnreadable?.(error));
-    if (file !== undefined && !files.has(file.first.hash)) files.set(file.first.hash, file);
+  const names = (await readdir(dirname(path)))
+    .filter((name) => isRotatedName(name.replace(/\.gz$/, ''), basename(path)))
+    .sort();
+  const describe = (name: string) =>
+    describeFile(join(dirname(path), name)).catch((error) => void onUnreadable?.(error));
+  while (names.length > 0) {
+    for (const file of await Promise.all(names.splice(0, MAX_OPEN_FILES).map(describe)))
+      if (file !== undefined && !files.has(file.first.hash)) files.set(file.first.hash, file);
   }
   const current = await describeFile(path);
   if (current !== undefined) files.set(current.first.hash, current);

@@ -5,6 +5,8 @@ import { FdTarget, type LogTarget } from './log-target.js';
 
 /** Time for logrotate to create the new file and set its owner. It fails if the file exists already. */
 const CREATION_WAIT_MS = 200;
+/** A chunk of this size shows a backlog, so the next one follows at once. */
+const BACKLOG_BYTES = 32 * 1024;
 
 /** A log file that another program may rename, remove or truncate. Each chunk goes to the file that has the path. */
 export class LogFile implements LogTarget {
@@ -16,6 +18,8 @@ export class LogFile implements LogTarget {
   #bytes: number;
   #generation = 0;
   #isDetached = false;
+  /** Whether the path was found unchanged in this event-loop iteration. */
+  #isChecked = false;
   /** The chunk that waits for the check of the path. An exit must not lose it. */
   #waiting: Uint8Array | undefined;
 
@@ -50,12 +54,21 @@ export class LogFile implements LogTarget {
   async append(chunk: Uint8Array, prepare?: () => Promise<void>): Promise<void> {
     if (this.#opened.isFile()) {
       this.#waiting = chunk;
-      await this.#followPath();
+      if (!this.#isChecked) await this.#followPath();
+      this.#isChecked = false;
       if (!this.#isDetached) await prepare?.();
       if (this.#waiting === undefined) return;
       this.#waiting = undefined;
     }
-    await this.#file.append(chunk);
+    // A check between two writes would halve the throughput of a busy event loop.
+    const checksAhead = chunk.length >= BACKLOG_BYTES && this.#opened.isFile();
+    const [, found] = await Promise.all([this.#file.append(chunk), checksAhead ? this.#statIfSame() : undefined]);
+    if (found !== undefined && found.size >= this.#bytes) {
+      this.#isChecked = true;
+      setImmediate(() => {
+        this.#isChecked = false;
+      });
+    }
     this.#bytes += chunk.length;
   }
 
@@ -95,11 +108,17 @@ export class LogFile implements LogTarget {
     return this.#file.close();
   }
 
-  async #followPath(): Promise<void> {
+  /** @returns `undefined` unless the path names the open file */
+  async #statIfSame(): Promise<BigIntStats | undefined> {
     // Opening the path reports the reason.
     const found = await stat(this.#path, { bigint: true }).catch(() => undefined);
+    return found?.ino === this.#opened.ino && found.dev === this.#opened.dev ? found : undefined;
+  }
+
+  async #followPath(): Promise<void> {
+    const found = await this.#statIfSame();
     try {
-      if (found?.ino === this.#opened.ino && found.dev === this.#opened.dev) {
+      if (found !== undefined) {
         if (found.size < this.#bytes) this.#generation++;
         this.#bytes = Number(found.size);
       } else {

@@ -142,6 +142,7 @@ describe('a rotating log file', () => {
     const file = open();
     for (let i = 0; i < 3; i++) await file.append(CHUNK);
     rmSync(join(directory, 'kontiki.log'));
+    await new Promise((resolve) => setImmediate(resolve));
     for (let i = 0; i < 3; i++) await file.append(CHUNK);
     await file.close();
     expect(names()).toEqual(['kontiki.log']);
@@ -154,6 +155,7 @@ describe('a rotating log file', () => {
     const file = open({}, 'log/kontiki.log');
     for (let i = 0; i < 3; i++) await file.append(CHUNK);
     renameSync(join(directory, 'log'), join(directory, 'moved'));
+    await new Promise((resolve) => setImmediate(resolve));
     for (let i = 0; i < 3; i++) await file.append(CHUNK);
     await file.close();
     expect(statSync(join(directory, 'moved/kontiki.log')).size).toBe(6 * CHUNK.length);
