@@ -147,6 +147,10 @@ it('forgets old refusals when there are many, and loses no count', async () => {
   const log = open();
   for (let i = 0; i < 3000; i++) put(log, String(Math.floor(i / 3)).padEnd(1000), 'h:1');
   await log.close();
-  expect(calls().findIndex(({ repeats }) => repeats)).toBeLessThan(1000);
+  expect(
+    calls()
+      .slice(0, 1000)
+      .some(({ repeats }) => repeats),
+  ).toBe(true);
   expect(calls().reduce((sum, { repeats = 1 }) => sum + repeats, 0)).toBe(3000);
 });
