@@ -101,7 +101,7 @@ it("a restore uses the folder's settings, and says that it revives deleted users
   await asAdmin(`user add gone --no-password ${PATIENCE}`);
   await backUp();
   bench.write('c/settings.yml', 'max-txn-ops: 200\n');
-  const { stdout } = await restore('backup restore --from @/backups --data-dir @/latest');
+  const { stdout } = await restore('backup restore --from @/backups --at latest --data-dir @/latest');
   expect(stdout).toContain(`are m1=${urlOf(1)}\n`);
   expect(stdout).toContain('If access was changed after that');
   expect(bench.read('c/m1/config.yml')).toContain('max-txn-ops: 200');
