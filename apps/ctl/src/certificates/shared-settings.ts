@@ -18,7 +18,7 @@ const SHARED_KEYS: readonly string[] = [
   ...['data-check-interval', 'corrupt-check-time', 'compact-hash-check-time'],
   ...['audit-log', 'audit-log-keys', 'audit-log-reads', 'audit-log-max-size', 'audit-log-max-bytes'],
   ...['auth-token-ttl', 'bcrypt-cost', 'tls-min-version', 'tls-max-version', 'cipher-suites'],
-  ...['metrics', 'log-level', 'log-format'],
+  ...['feature-gates', 'metrics', 'log-level', 'log-format'],
 ];
 /** These always differ between members. */
 const IDENTITY_KEY = /^(?:name|initial-cluster.*|(?:listen|advertise|initial-advertise)-(?:client|peer)-urls)$/;
@@ -64,7 +64,7 @@ export function configure(text: string, name: string, { shared, inherited = new 
 }
 
 /** @returns `undefined` for a folder without settings.yml. @throws Error if the file is invalid */
-export async function readSharedSettings(folder: ClusterFolder): Promise<Settings | undefined> {
+async function readSharedSettings(folder: ClusterFolder): Promise<Settings | undefined> {
   const file = folder.at(SETTINGS_FILE);
   if (!existsSync(file)) return undefined;
   const settings = await readWith(file, parseSettings);
