@@ -171,7 +171,7 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       papaparse: [],
       'smol-toml': [],
       'reflect-metadata': ['certificates/signing.ts'],
-      yaml: ['commands/certificates/check-files.ts'],
+      yaml: ['certificates/settings-text.ts', 'commands/certificates/check-files.ts'],
     },
     ioAllowed: [
       'main.ts',
