@@ -25,6 +25,13 @@ export async function auditCommand(
   const { lines, first, unchecked, expired, last, broken } = verified;
   if (broken !== undefined) {
     print(`${broken.path}:${broken.line} does not follow on line ${last.number}: a line was changed, added or removed`);
+    const next = broken.line === 1 ? await describeFile(broken.path).catch(() => undefined) : undefined;
+    if (next !== undefined && next.first.number > last.number + 1) {
+      print(
+        `lines ${last.number + 1} to ${next.first.number - 1} are MISSING before that file: add their files. ` +
+          'Those that the member has rotated have a time in their names',
+      );
+    }
     return 1;
   }
   if (lines > 0) print(`lines ${first} to ${last.number} are unchanged; the last hash is ${last.hash}`);

@@ -68,7 +68,7 @@ it('stays within its total size, and tells an expiry from any other missing file
   for (const file of [files()[0]!, files()[3]!]) {
     const text = readFileSync(file, 'utf8');
     rmSync(file);
-    expect(await verified()).toMatch(/^1\n.*(MISSING|does not follow)/s);
+    expect(await verified()).toMatch(/^1\n.*are MISSING/s);
     expect((await search()).missing).toBe(text.split('\n').length - 1);
     writeFileSync(file, text.replace('"time":"', '"time":"0'));
     expect(await verified()).toMatch(/^1\n.*:1 does not follow/);
