@@ -93,7 +93,8 @@ const SECTIONS: readonly { readonly title: string; readonly errors: Partial<Read
         '[Grant the user a role](../guides/users-and-roles.md) that covers the whole key range. Administrative calls need the `root` role',
       AuthFailed: 'Check the user name and the password',
       InvalidAuthToken: 'Log in again. Most client libraries do so automatically',
-      AuthOldRevision: 'Users or roles have changed since the login. Log in again',
+      AuthOldRevision:
+        'Users or roles have changed since the login, or while this member admitted the write. Log in again, and retry',
       InvalidAuthMgmt:
         'The `root` user and its `root` role cannot be removed while authentication is enabled. A permission with an empty key range also causes this error',
       AuthNotEnabled: 'Enable authentication, or connect without a user',
