@@ -14,6 +14,7 @@ import { raftLevel } from './raft-level/command.js';
 import { runRebuilds } from './rebuilds/run.js';
 import { type NemesisReport, type RunOptions, saveEvidence } from './scenario.js';
 import { addTroubleCommand } from './trouble/command.js';
+import { years } from './years/command.js';
 
 interface StartArguments {
   readonly size: number;
@@ -124,7 +125,7 @@ for (const one of SCENARIOS) {
   command.option('--no-gate', 'without FollowerCommit');
 }
 addTroubleCommand(nemesis);
-for (const command of [crash, copies, flood, smallContainer, raftLevel, mvccLevel]) nemesis.addCommand(command);
+for (const command of [crash, copies, flood, smallContainer, raftLevel, mvccLevel, years]) nemesis.addCommand(command);
 // Exiting in this way also stops the members.
 process.once('SIGTERM', () => process.exit(143));
 const interrupted = (): never => process.exit(130);

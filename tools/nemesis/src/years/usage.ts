@@ -1,0 +1,38 @@
+import { readFileSync } from 'node:fs';
+import { DISK_MIB, type Machine, MIB } from './operator.js';
+
+/** By which the mean of the last quarter may exceed that of the third. Steady growth from zero would give 40 %. */
+const MAX_GROWTH = 0.1;
+
+/** The disk use and resident memory of each machine over time, in MiB. */
+export class Usage {
+  /** The samples of each quarter of the run. */
+  readonly #series = new Map<string, number[][]>();
+
+  sample(machines: ReadonlyMap<string, Machine>, progress: number): void {
+    const add = (name: string, value: number): void => {
+      if (!this.#series.has(name)) this.#series.set(name, [[], [], [], []]);
+      this.#series.get(name)![Math.min(3, Math.floor(4 * progress))]!.push(value);
+    };
+    for (const [name, { disk, service }] of machines) {
+      add(`disk use of ${name}`, DISK_MIB - disk.availableBytes / MIB);
+      add(
+        `memory of ${name}`,
+        Number(/VmRSS:\s*(\d+)/.exec(readFileSync(`/proc/${service.pid}/status`, 'utf8'))?.[1]) / 1024,
+      );
+    }
+  }
+
+  latest(): string {
+    return [...this.#series].map(([name, quarters]) => `${name} ${quarters.flat().at(-1)!.toFixed(0)}`).join(', ');
+  }
+
+  *trends(): Iterable<{ readonly isLevel: boolean; readonly text: string }> {
+    for (const [name, quarters] of this.#series) {
+      const means = quarters.map((all) => all.reduce((sum, each) => sum + each, 0) / all.length);
+      const peak = quarters.flat().reduce((a, b) => Math.max(a, b));
+      const text = `${name} levels off: ${means.map(Math.round).join(', ')} MiB by quarter, at most ${Math.round(peak)}`;
+      yield { isLevel: means[3]! <= means[2]! * (1 + MAX_GROWTH), text };
+    }
+  }
+}
