@@ -1,3 +1,4 @@
+import { errors } from '@kontiki/proto';
 import type { Clock, Random } from '@kontiki/std';
 import { type KindsOf, SIGNAL } from './arguments.js';
 import {
@@ -90,6 +91,8 @@ const NO_OPTIONS: RequestOptions = {};
 const RANDOM_STEPS = 1 << 16;
 /** Tokens that one call may see rejected without a fault: the one that it began with, and one that is too new. */
 const USUAL_RENEWALS = 2;
+/** Changes of users that one call without a token may meet. An outdated JWT in `metadata` fails in the same way. */
+const MAX_USER_CHANGES = 5;
 
 /**
  * Executes calls: chooses the endpoint, adds the token, limits the time and decides about retries. Reads are retried
@@ -317,12 +320,15 @@ export class CallExecutor {
       if (decision.kind === 'renew-token') {
         // A new token can be rejected too: by a member that does not know it yet, or because it has expired.
         const delayMs = renewed === 0 ? 0 : waitMs(backoff, renewed, random.int(RANDOM_STEPS) / RANDOM_STEPS);
-        if (token === undefined || renewed >= attemptsMax || delayMs >= leftMs) {
+        // A certificate logs in anew with each call, so a write that met a change of users only has to be repeated.
+        const haveUsersChanged =
+          failure.message === errors.etcdErrors.AuthOldRevision.message && renewed < MAX_USER_CHANGES;
+        if ((token === undefined && !haveUsersChanged) || renewed >= attemptsMax || delayMs >= leftMs) {
           const code = hasExpired && renewed < attemptsMax ? lateCode : 'UNAUTHENTICATED';
           throw toError(failure, code, target.endpoint, attempts);
         }
         if (delayMs > 0) await this.sleep(delayMs, signal);
-        await this.#renewToken(token, signal, leftMs - delayMs);
+        if (token !== undefined) await this.#renewToken(token, signal, leftMs - delayMs);
         renewed++;
       } else if (decision.delayMs > 0) await this.sleep(decision.delayMs, signal);
       // The process may have been suspended. A write that is sent now could only end with an unknown outcome.

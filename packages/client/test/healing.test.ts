@@ -34,6 +34,14 @@ async function take<T>(events: AsyncIterable<T>, count: number): Promise<T[]> {
   return taken;
 }
 
+it('a write without a token, as with a certificate, survives a simultaneous change of users', async () => {
+  etcd.faults.answer('AuthOldRevision', 2, { method: 'Put' });
+  await soon(client.put('a', '1'));
+  expect(await client.get('a')).toMatchObject({ version: 1 });
+  etcd.faults.answer('AuthOldRevision', Number.POSITIVE_INFINITY, { method: 'Put' });
+  await expect(soon(client.put('a', '2'))).rejects.toMatchObject({ code: 'UNAUTHENTICATED' });
+});
+
 describe('a read', () => {
   it('survives lost responses, an unavailable server and an election', async () => {
     await client.put('a', '1');
