@@ -1,5 +1,5 @@
 import { Deferred } from '@kontiki/std';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { ClusterSource } from './cluster-source.js';
 
 it('a call ends with the connection, and does not wait for its member to return', async () => {
@@ -15,6 +15,19 @@ it('a call ends with the connection, and does not wait for its member to return'
   const status = connection.status();
   closed.resolve(undefined);
   await expect(status).rejects.toThrow('the connection to a:1 has ended');
+});
+
+it('asks for many leases at once without a warning about a leak', async () => {
+  const warn = vi.spyOn(process, 'emitWarning');
+  onTestFinished(() => warn.mockRestore());
+  const client = { endpoints: ['a:1'], stream: async () => ({ receive: () => new Deferred().promise }) };
+  const call = async (_method: unknown, _request: unknown, { signal }: { signal: AbortSignal }): Promise<unknown> => {
+    signal.addEventListener('abort', () => {});
+    return {};
+  };
+  const connection = await new ClusterSource({ client, call } as never).connect(new AbortController().signal);
+  await Promise.all(Array.from({ length: 50 }, (_, i) => connection.leaseTtl(BigInt(i))));
+  expect(warn).not.toHaveBeenCalled();
 });
 
 it('connects past a joining member, and does not wait for it again', async () => {

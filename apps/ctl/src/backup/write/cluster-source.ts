@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events';
 import type { MessageStream } from '@kontiki/client';
 import { type DeepPartial, type MethodDefinition, rpc } from '@kontiki/proto';
 import { EMPTY } from '@kontiki/std';
@@ -78,6 +79,8 @@ class MemberConnection implements SourceConnection {
     this.#session = session;
     this.#endpoint = endpoint;
     this.#signal = AbortSignal.any([signal, this.#broken.signal]);
+    // A poll asks for many leases at once, and Node takes more than ten listeners for a leak.
+    setMaxListeners(0, this.#signal);
   }
 
   /** The client connects again by itself. A stream without watchers, which ends with its connection, shows when it has. */
