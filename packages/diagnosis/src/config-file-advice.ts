@@ -1,9 +1,25 @@
 import type { RunningMember } from './clusters.js';
 import type { Finding, Step } from './finding.js';
 
-/** A flag of the server, with its value. The excluded ones are those of `kontikictl`. */
-const SERVER_FLAG =
-  /(?<=\s|^)--(?!(?:cacert|cert|key|user|password|endpoints|command-timeout)(?![\w-]))([a-z][a-z-]+)(?:=(\S*[^\s.,]))?/g;
+/** The server settings in remedies that the settings.yml of a cluster folder accepts. */
+const SHARED_SETTINGS: readonly string[] = [
+  ...['auto-compaction-retention', 'quota-backend-bytes', 'audit-log-max-bytes'],
+  ...['heartbeat-interval', 'election-timeout'],
+];
+/** The other server settings in remedies. A flag that is in neither list is left as it is. */
+const OWN_SETTINGS: readonly string[] = [
+  ...['initial-cluster', 'initial-cluster-state', 'initial-cluster-token', 'force-new-cluster'],
+  ...['listen-client-urls', 'advertise-client-urls', 'listen-peer-urls', 'initial-advertise-peer-urls'],
+  ...['cert-file', 'key-file', 'peer-cert-file', 'peer-key-file', 'peer-trusted-ca-file', 'peer-auto-tls'],
+];
+/** A server setting as a flag, with its value. */
+const SERVER_FLAG = new RegExp(
+  String.raw`(?<=\s|^)--(${[...SHARED_SETTINGS, ...OWN_SETTINGS].join('|')})(?![\w-])(?:=(\S*[^\s.,]))?`,
+  'g',
+);
+const IGNORES_FLAGS = 'A member with a configuration file ignores flags and variables';
+const FOLDER_HINT =
+  'With a cluster folder, set it in settings.yml instead, run `kontikictl cluster configure`, and copy each config.yml to its member';
 const PRINTED_SETTINGS = 'with the settings that this prints';
 
 /** Words a remedy for members with a configuration file, which ignore flags and variables. */
@@ -12,7 +28,9 @@ export function forConfigFiles(finding: Finding, running: readonly RunningMember
   const withFile = running.filter(({ server }) => server.configFile !== undefined && server.kontikiVersion);
   if (withFile.length === 0) return finding;
   const files = withFile.map(({ label, server }) => `${label}: ${server.configFile}`).join(', ');
-  const hint = `A member with a configuration file ignores flags and variables, so set this there, as "name: value" (${files})`;
+  const sharedHint = `${IGNORES_FLAGS}, so set this there, as "name: value" (${files}). ${FOLDER_HINT}`;
+  // Such a step may be about a member that does not run, whose file is unknown.
+  const ownHint = `${IGNORES_FLAGS}, and takes these settings from its own file, as "name: value"`;
   // It is unknown how a member that has never run will be configured.
   const keepsFlags = withFile.length < running.length || finding.rule === 'member-unstarted';
   const reword = (step: Step): Step => {
@@ -20,6 +38,7 @@ export function forConfigFiles(finding: Finding, running: readonly RunningMember
     const parts = step.text.split('`').map((part, i) => (i % 2 === 0 ? part.replace(SERVER_FLAG, asKey) : part));
     const text = parts.join('`');
     if (text === step.text && !text.includes(PRINTED_SETTINGS)) return step;
+    const hint = SHARED_SETTINGS.some((name) => step.text.includes(`--${name}`)) ? sharedHint : ownHint;
     return { ...step, text: `${keepsFlags ? step.text : text}. ${hint}` };
   };
   return { ...finding, remedy: finding.remedy.map(reword) };

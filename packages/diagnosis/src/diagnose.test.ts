@@ -1,7 +1,9 @@
 import { expect, it } from 'vitest';
+import type { RunningMember } from './clusters.js';
+import { forConfigFiles } from './config-file-advice.js';
 import { diagnose, needsAction } from './diagnose.js';
 import type { Failure, ReportedSettings, Sample, SelfReport, ServerFacts } from './facts.js';
-import type { Diagnosis } from './finding.js';
+import type { Diagnosis, Finding } from './finding.js';
 
 const DAY_MS = 86_400_000;
 const NOW_MS = 1000 * DAY_MS;
@@ -344,3 +346,31 @@ it('lets no server of another machine join through localhost', () => {
   const [finding] = diagnoseWith({ a: single(0), b: single(1), c: down }, ['a', 'b']).findings;
   expect(JSON.stringify(finding)).toMatch(/member update a --peer-urls=NEW_PEER_URL.*--listen-peer-urls.*member add/);
 });
+
+const withFile: Change = { kontikiVersion: '0.3.0', configFile: '/etc/k.yml' };
+
+it.each(['kontikictl cert renew FILE --ca-cert CA_FILE --ca-key CA_KEY --add-host a', 'Pass --a-future-flag=1'])(
+  'does not take the flags in "%s" for settings',
+  (text) => {
+    const finding: Finding = { rule: '', severity: 'warning', summary: '', evidence: [], remedy: [{ text }] };
+    expect(forConfigFiles(finding, [{ label: 'a', server: withFile } as RunningMember])).toEqual(finding);
+  },
+);
+
+it('names settings.yml for shared settings, and no file of another member for a new one', () => {
+  expect(remedyOf({ all: { ...full, ...withFile } })).toMatch(/settings\.yml.*cluster configure/);
+  const added = [...members.slice(0, 2), { ...members[2]!, name: '', clientUrls: [] }];
+  const remedy = remedyOf({ all: { ...withFile, ...withoutC, members: added }, c: down });
+  expect(remedy).toMatch(/--initial-cluster-state=existing.*its own file/);
+  expect(remedy).not.toMatch(/k\.yml|settings\.yml/);
+});
+
+it.each([{}, { sizes: { liveBytes: 1, historyBytes: 99 } }])(
+  'advises automatic compaction only if it is off',
+  (more) => {
+    const all = { ...full, ...reporting({ ...more, settings: PRODUCTION }) };
+    expect(remedyOf({ all })).not.toContain('auto-compaction');
+    expect(diagnoseWith({ all }).findings[0]!.evidence.join()).toContain('shorter retention');
+    expect(remedyOf({ all, b: configured({ autoCompaction: false }) })).toContain('auto-compaction');
+  },
+);

@@ -4,7 +4,7 @@ import { memberReportLines } from './member-report-lines.js';
 
 /** The report of `doctor` for people. */
 export function diagnosisLines(diagnosis: Diagnosis): readonly string[] {
-  const { members, findings, unchecked, warnings } = diagnosis;
+  const { members, findings, unchecked, warnings, settingDifferences } = diagnosis;
   const rows = [
     ['MEMBER', 'ID', 'STATE', 'ENDPOINT', 'VERSION'],
     ...members.map(({ name, id, state, endpoint, version }) =>
@@ -28,6 +28,8 @@ export function diagnosisLines(diagnosis: Diagnosis): readonly string[] {
     ...findings.flatMap(findingLines),
     ...memberReportLines(diagnosis),
     ...(unchecked.length === 0 ? [] : ['Not checked:', ...unchecked.map((text) => `  - ${text}`), '']),
+    'Backups are not checked: `kontikictl backup verify --from LOCATION` shows up to when one can restore.',
+    ...(settingDifferences.length === 0 ? [] : ['Some settings differ between members: see the list above.']),
     count === 0 ? closing : `${count} ${count === 1 ? 'problem needs' : 'problems need'} action.`,
   ].map(forCell);
 }

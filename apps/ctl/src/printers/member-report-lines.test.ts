@@ -19,3 +19,10 @@ it('prints the texts of members as text, and a rare warning despite many later o
   expect(lines.join()).not.toMatch(/\p{Cc}/u);
   expect(lines.length).toBeLessThan(100);
 });
+
+it('mentions backups and differing settings before the closing line', () => {
+  const healthy = { members: [], findings: [], unchecked: [], warnings: [], settingDifferences: [] };
+  expect(diagnosisLines(healthy)).toEqual([expect.stringMatching(/not checked.*backup verify/), 'No problems found.']);
+  const lines = diagnosisLines({ ...healthy, settingDifferences: [{ name: 'cors', values: [] }] });
+  expect(lines.slice(-2)).toEqual([expect.stringContaining('settings differ'), 'No problems found.']);
+});

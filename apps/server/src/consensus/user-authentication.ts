@@ -56,6 +56,10 @@ export class UserAuthentication {
     return this.#options.auth;
   }
 
+  exists(name: string): boolean {
+    return this.#options.auth.find(name) !== undefined;
+  }
+
   /**
    * Identifies the caller; `undefined` if there are no credentials. Synchronous unless another member has just issued
    * the token, or its signature is not verified yet.

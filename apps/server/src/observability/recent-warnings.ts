@@ -6,7 +6,7 @@ const MAX_VARIANTS = 8;
 /** Longer than a day, because some warnings are repeated daily. */
 const MAX_AGE_MS = 25 * 3_600_000;
 /** Fields that say what a warning is about. */
-const SUBJECTS: readonly string[] = ['remote-peer-id', 'peer-id', 'remote-member-id', 'alarm', 'cert-file'];
+const SUBJECTS: readonly string[] = ['remote-peer-id', 'peer-id', 'remote-member-id', 'alarm', 'cert-file', 'account'];
 
 export interface RecentWarning {
   readonly message: string;

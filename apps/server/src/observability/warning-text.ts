@@ -6,7 +6,7 @@ import type { LogFields } from '@kontiki/std';
 const MAX_FIELDS = 10;
 const MAX_LENGTH = 500;
 const MAX_ITEMS = 16;
-/** `user` is among them because a failed login may have the password in that place. */
+/** `user` is among them because a failed login may have the password in that place. Known names are in `account`. */
 const PRIVATE_FIELD = /password|secret|token|authorization|content|value|^(?:key|range-end|user)$/i;
 const SECRETS: readonly (readonly [pattern: RegExp, replacement: string])[] = [
   [/-----BEGIN.*/gs, '<hidden>'],

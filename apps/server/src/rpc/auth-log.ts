@@ -16,10 +16,13 @@ export function logFailedLogin(
   peer: string,
   error: unknown,
   logger: Logger,
+  userExists = false,
 ): void {
   if (!(error instanceof AuthError) || error.code !== 'AUTHENTICATION_FAILED') return;
   logger.warn('invalid authentication was requested', {
     user: name.slice(0, MAX_NAME_LENGTH),
+    // Unlike `user`, this field is shown among the recent warnings.
+    ...(userExists && { account: name.slice(0, MAX_NAME_LENGTH) }),
     'remote-addr': peer,
     error,
   });

@@ -15,7 +15,9 @@ export function authService(member: Parts<'consensus' | 'users'>, logger: Logger
   return service(rpc.AuthDefinition, {
     async authenticate(request, call) {
       const login = member.users.login(request, addressOf(call.peer), () => call.cancelled);
-      login.catch((error: unknown) => logFailedLogin(request, call.peer, error, logger));
+      login.catch((error: unknown) =>
+        logFailedLogin(request, call.peer, error, logger, member.users.exists(request.name)),
+      );
       const { token, reply } = await login;
       return { token, header: header(member.consensus, reply.header?.revision) };
     },

@@ -2,6 +2,7 @@ import { AuthError } from '@kontiki/auth';
 import type { Clock, Logger } from '@kontiki/std';
 
 const INTERVAL_MS = 10_000;
+const MAX_DENIED_USERS = 8;
 
 /** Errors that a setting causes, and the setting. */
 const CAUSES: readonly (readonly [error: RegExp, cause: string])[] = [
@@ -16,12 +17,15 @@ const CAUSES: readonly (readonly [error: RegExp, cause: string])[] = [
   [/^issuing tokens requires a private key/, 'auth-token has no priv-key, so this member cannot log users in'],
 ];
 
-/** Warns of requests that fail because of a setting, which otherwise only the client would see. */
+/** Warns of requests that fail because of a setting or a permission, which otherwise only the client would see. */
 export class RefusalLog {
   readonly #clock: Pick<Clock, 'monotonic'>;
   readonly #logger: Pick<Logger, 'warn'>;
   /** By cause: when it may be logged again. */
   readonly #nextMs = new Map<string, number>();
+  /** The users whose denied requests were logged in the current interval. */
+  readonly #deniedUsers = new Set<string | undefined>();
+  #deniedUntilMs = Number.NEGATIVE_INFINITY;
 
   constructor(clock: Pick<Clock, 'monotonic'>, logger: Pick<Logger, 'warn'>) {
     this.#clock = clock;
@@ -29,7 +33,8 @@ export class RefusalLog {
   }
 
   /** @param status  the text that the client gets, which does not tell why a token is invalid */
-  record(error: unknown, status: string, method: string, remote: string): void {
+  record(error: unknown, status: string, method: string, remote: string, user?: string): void {
+    if (status.startsWith('etcdserver: permission denied')) return this.#recordDenial(method, remote, user);
     const text = error instanceof AuthError ? error.message : status;
     const [, cause] = CAUSES.find(([pattern]) => pattern.test(text)) ?? [];
     if (cause === undefined) return;
@@ -37,5 +42,16 @@ export class RefusalLog {
     if (nowMs < (this.#nextMs.get(cause) ?? nowMs)) return;
     this.#nextMs.set(cause, nowMs + INTERVAL_MS);
     this.#logger.warn(`refused a request: ${cause}`, { method, remote });
+  }
+
+  #recordDenial(method: string, remote: string, account: string | undefined): void {
+    const nowMs = this.#clock.monotonic();
+    if (nowMs >= this.#deniedUntilMs) {
+      this.#deniedUsers.clear();
+      this.#deniedUntilMs = nowMs + INTERVAL_MS;
+    }
+    if (this.#deniedUsers.has(account) || this.#deniedUsers.size >= MAX_DENIED_USERS) return;
+    this.#deniedUsers.add(account);
+    this.#logger.warn('denied a request: the user lacks the permission', { account, method, remote });
   }
 }

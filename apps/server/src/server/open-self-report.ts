@@ -75,7 +75,7 @@ export function openSelfReport(
       member.users
         .isRootPassword(name, password, addressOf(peer), () => signal.aborted)
         .catch((error: unknown) => {
-          logFailedLogin({ name }, peer, error, logger.named('auth'));
+          logFailedLogin({ name }, peer, error, logger.named('auth'), member.users.exists(name));
           return false;
         }),
   });

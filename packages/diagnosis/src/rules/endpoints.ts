@@ -22,7 +22,7 @@ const EXPLANATIONS: Readonly<Record<Failure['kind'], readonly [state: string, re
 };
 
 const KEEP_DATA =
-  'Keep its data directory, unless you removed the member yourself. After --force-new-cluster or a restore, it may have writes that this cluster lacks';
+  'Keep its data directory, unless you removed the member yourself. After a forced new cluster or a restore, it may have writes that this cluster lacks';
 
 /** Finds endpoints that do not work, unless a finding about a member explains that. */
 export function* checkEndpoints({ latest, ownCertificate }: Facts, clusters: readonly Cluster[]): Iterable<Finding> {

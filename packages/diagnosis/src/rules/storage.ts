@@ -15,6 +15,8 @@ const NOTABLE_BYTES = 32e6;
 const REQUEST_BYTES = 2 * 2 ** 20;
 
 const PREVENT: Step = { text: 'Start the members with --auto-compaction-retention=1h, unless a client compacts' };
+const RETENTION_NOTE =
+  'Automatic compaction is enabled. If history fills the quota, it needs a shorter retention or a larger quota.';
 const ENLARGE: Step = {
   text: 'Restart one member at a time with a larger --quota-backend-bytes. This discards nothing',
 };
@@ -36,6 +38,7 @@ export function* checkStorage(cluster: Cluster): Iterable<Finding> {
     sizes === undefined
       ? 'It is unknown how much of that is history.'
       : `Current keys take ${sizeText(sizes.liveBytes)}, and their history ${sizeText(sizes.historyBytes)}.`,
+    ...(share >= NEARLY_FULL && compactsAutomatically(cluster) ? [RETENTION_NOTE] : []),
   ];
   const server = bestServer(cluster);
   const finding = (rule: string, severity: Finding['severity'], summary: string, remedy: readonly Step[]): Finding => ({
@@ -45,7 +48,7 @@ export function* checkStorage(cluster: Cluster): Iterable<Finding> {
   const isNotable = (bytes: number): boolean => bytes > NOTABLE_BYTES || (quotaBytes > 0 && bytes > quotaBytes / 4);
   const hasLongHistory = sizes ? isNotable(sizes.historyBytes) : revision - (keys ?? revision) > LONG_HISTORY_REVISIONS;
   // The first automatic compaction comes only after the retention time.
-  const willCompact = running.every((each) => each.server.report?.settings?.autoCompaction);
+  const willCompact = compactsAutomatically(cluster);
   const { content, steps } = makeRoom(cluster, fullest);
   if (alarms.length > 0) {
     // The command also ends CORRUPT, which must stay until the data is repaired.
@@ -101,6 +104,7 @@ function makeRoom(
     defragment,
   ];
   const release = sizeBytes - usedBytes > WORTH_FREEING * sizeBytes ? [snapshot, defragment] : [];
+  const prevent = compactsAutomatically(cluster) ? [] : [PREVENT];
   const enlargeIfFull = onlyIf('the database is still near its quota', [ENLARGE]);
   const sizes = sizesOf(cluster);
   if (sizes === undefined) {
@@ -108,11 +112,11 @@ function makeRoom(
     const file = `${datedName(cluster, 'keys')}.json`;
     const measure = ctlStep('Export the current keys, to see their size', server, ['kv', 'export', ''], file);
     const condition = `that file is much smaller than ${sizeText(usedBytes)}`;
-    return { content: '', steps: [measure, ...onlyIf(condition, [...compact, PREVENT]), ...enlargeIfFull] };
+    return { content: '', steps: [measure, ...onlyIf(condition, [...compact, ...prevent]), ...enlargeIfFull] };
   }
   const preview = ctlStep('See which keys and which history take the space', server, ['du']);
   if (sizes.historyBytes > sizes.liveBytes) {
-    return { content: ' of uncompacted history', steps: [preview, ...compact, ...enlargeIfFull, PREVENT] };
+    return { content: ' of uncompacted history', steps: [preview, ...compact, ...enlargeIfFull, ...prevent] };
   }
   const alternative =
     sizes.historyBytes > WORTH_FREEING * sizes.liveBytes
@@ -123,6 +127,12 @@ function makeRoom(
     content: sizes.liveBytes > usedBytes / 2 ? ' of current keys' : '',
     steps: [preview, ENLARGE, ...onlyIf('you cannot raise the quota', alternative)],
   };
+}
+
+/** Judges by the members that report their settings. */
+function compactsAutomatically({ running }: Cluster): boolean {
+  const reported = running.flatMap(({ server }) => server.report?.settings ?? []);
+  return reported.length > 0 && reported.every(({ autoCompaction }) => autoCompaction);
 }
 
 function defragmentStep({ running }: Cluster): Step {
