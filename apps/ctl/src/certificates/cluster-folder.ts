@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { readdir, readFile, rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
+import { decodeText } from '@kontiki/daemon/flags';
 import { readCertificates } from '@kontiki/daemon/tls';
 import { type DirectoryLock, DirectoryLockedError } from '@kontiki/std';
 import { nodeFileSystem } from '@kontiki/std/node';
@@ -305,9 +306,9 @@ function stateText(state: State): string {
 }
 
 async function readState(file: string): Promise<State> {
-  const text = await readFile(file, 'utf8');
+  const bytes = await readFile(file);
   try {
-    const { format, ...state } = JSON.parse(text) as State & { readonly format: number };
+    const { format, ...state } = JSON.parse(decodeText(bytes)) as State & { readonly format: number };
     if (format !== FORMAT) throw new Error(`it has the format ${format}, and this kontikictl knows ${FORMAT}`);
     const { members, signer, trusted } = state;
     const hasUrls = members.every(({ clientUrl, peerUrl }) => URL.canParse(clientUrl) && URL.canParse(peerUrl));

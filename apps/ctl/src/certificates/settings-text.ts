@@ -73,6 +73,6 @@ export function withSettings(text: string, shared: Settings, inherited: Settings
 }
 
 /** A member also accepts `max_learners`, `maxLearners` and `ETCD_MAX_LEARNERS`. */
-function spellingOf(key: string): string {
+export function spellingOf(key: string): string {
   return key.replace(/^(?:ETCD|KONTIKI)_|[-_\s]/g, '').toLowerCase();
 }

@@ -7,19 +7,9 @@ import { readFile } from 'node:fs/promises';
 import { type ClusterFolder, SETTINGS_FILE } from './cluster-folder.js';
 import { replaceFile } from './durable-files.js';
 import { hostOf, type MemberUrls } from './member-address.js';
+import { SHARED_KEYS, settingsProblem } from './setting-values.js';
 import { parseSettings, type Settings, unquoted, withSettings } from './settings-text.js';
 
-/** None of them is about one member's role or machine, is meant for a single start, or names a file to read. */
-const SHARED_KEYS: readonly string[] = [
-  ...['auto-compaction-mode', 'auto-compaction-retention', 'emergency-compaction-retention'],
-  ...['quota-backend-bytes', 'nospace-recovery', 'max-request-bytes', 'max-txn-ops'],
-  ...['heartbeat-interval', 'election-timeout', 'pre-vote', 'snapshot-count', 'snapshot-catchup-entries'],
-  ...['max-learners', 'promote-learners-after', 'watch-progress-notify-interval'],
-  ...['data-check-interval', 'corrupt-check-time', 'compact-hash-check-time'],
-  ...['audit-log', 'audit-log-keys', 'audit-log-reads', 'audit-log-max-size', 'audit-log-max-bytes'],
-  ...['auth-token-ttl', 'bcrypt-cost', 'tls-min-version', 'tls-max-version', 'cipher-suites'],
-  ...['feature-gates', 'metrics', 'log-level', 'log-format'],
-];
 /** These always differ between members. */
 const IDENTITY_KEY = /^(?:name|initial-cluster.*|(?:listen|advertise|initial-advertise)-(?:client|peer)-urls)$/;
 /** These would do harm on another member, so the operator is not invited to copy them. */
@@ -95,6 +85,7 @@ export async function applySettings(folder: ClusterFolder, names: readonly strin
         `there is no ${file}: copy it back from the member, or if that was removed, run \`${folder.command('cluster sync')}\``,
       );
     const [before, after] = await readWith(file, (text) => [text, configure(text, name, { shared })] as const);
+    checkValues(folder, name, after, file);
     if (after !== before) changed.set(file, after);
     for (const [key, value] of parseSettings(after)) {
       const wanted = shared.get(key)?.replaceAll(PLACEHOLDER, name) ?? value;
@@ -149,7 +140,19 @@ export async function inheritSettings(
   }
   const keys = [...new Set([...(shared?.keys() ?? []), ...inherited.keys()])];
   if (keys.length > 0) notes.unshift(`${member.name} has the cluster's settings: ${keys.join(', ')}.`);
-  return { text: configure(text, member.name, { shared: shared ?? new Map(), inherited }), notes };
+  const config = configure(text, member.name, { shared: shared ?? new Map(), inherited });
+  checkValues(folder, member.name, config, "each member's config.yml");
+  return { text: config, notes };
+}
+
+/** @param source  where the values that are not from settings.yml come from */
+function checkValues(folder: ClusterFolder, name: string, config: string, source: string): void {
+  const problem = settingsProblem(config);
+  if (problem === undefined) return;
+  throw new Error(
+    `${name} would not start: ${problem}. Correct that in ${folder.at(SETTINGS_FILE)}, ` +
+      `or in ${source} if you set it there, and repeat this command`,
+  );
 }
 
 /** Makes the paths of different members comparable. */

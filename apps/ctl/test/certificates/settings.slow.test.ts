@@ -56,6 +56,10 @@ it("cluster configure adds, changes and removes settings, but none of the operat
 it.each([
   ['settings.yml', 'force-new-cluster: true', 'cannot have force-new-cluster'],
   ['settings.yml', 'read-replica: true', 'cannot have read-replica'],
+  ['settings.yml', 'quota-backend-bytes: 8GiB', 'write 8589934592'],
+  ['settings.yml', 'heartbeat-interval: 500', 'at least 5 times heartbeat-interval'],
+  ['settings.yml', 'tls-min-version: 1.3', 'TLS1.3'],
+  ['settings.yml', 'audit-log-max-bytes: 100', 'at least 1MB'],
   ['settings.yml', 'a: [', 'settings.yml cannot be used'],
   ['m2/config.yml', '{ "name": "m2" }', 'config.yml cannot be used'],
 ])('cluster configure changes nothing if %s is %s', async (file, text, cause) => {
@@ -89,6 +93,24 @@ it('a new member does not write to the audit log of its neighbour, and needs no 
   expect((await newMember('m3=10.0.0.1:3379')).notes).toMatch(
     /settings of m2 yourself.*\nNot copied from m1: audit-log/,
   );
+});
+
+it("values are checked together with each member's own, also for a new member and a restore", async () => {
+  append('settings.yml', 'heartbeat-interval: 500');
+  append('m1/config.yml', 'election_timeout: 2500');
+  const before = bench.contents('c');
+  expect((await configure()).stderr).toContain('m2 would not start');
+  await expect(newMember()).rejects.toThrow('m3 would not start');
+  const restored = await bench.ctl('snapshot restore @/s.db --cluster-dir @/c --name m2 --data-dir @/d');
+  expect(restored.stderr).toContain('m2 would not start');
+  expect(bench.contents('c')).toEqual(before);
+  append('settings.yml', 'election-timeout: 2500');
+  expect(await configure()).toMatchObject({ code: 0 });
+});
+
+it('cluster.json may start with a byte order mark', async () => {
+  bench.write('c/cluster.json', `\ufeff${bench.read('c/cluster.json')}`);
+  expect(await configure()).toMatchObject({ code: 0 });
 });
 
 it('a restore leaves out read replicas, and refuses force-new-cluster', async () => {

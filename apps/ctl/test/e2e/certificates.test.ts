@@ -320,6 +320,29 @@ describe('the life of a cluster, with a kill between any two writes', () => {
       expect([(await autoRenew()).code, copied]).toEqual([0, ['m1', 'alice']]);
     });
 
+    it('copies again with another or a corrected program, including a new key', async () => {
+      await succeeds('cert renew alice --new-key');
+      bench.write('script', 'wrong');
+      await autoRenew('--copy @/script', async () => 0);
+      bench.write('script', 'right\r\n');
+      const missing = () => Promise.reject(new Error('spawn script ENOENT'));
+      expect.soft(await autoRenew('--copy @/script', missing)).toMatchObject(problem('CRLF'));
+      bench.write('script', 'right\n');
+      expect([(await autoRenew('--copy @/script')).code, copied]).toEqual([0, expect.arrayContaining(['alice'])]);
+      expect(await canWrite('run/alice')).toBe(true);
+      expect([(await autoRenew('--copy @/script')).code, copied]).toEqual([0, []]);
+      expect([(await autoRenew()).code, copied]).toEqual([0, expect.arrayContaining(['alice'])]);
+    });
+
+    it("agrees with cert check about a deleted user's expired certificate", async () => {
+      await succeeds('cert issue left');
+      await runAs('admin', 'user delete left');
+      await age('left', 90);
+      expect((await ctl('cert check')).stderr).toMatch(/Remedy: if its user was deleted.* move @\/c\/left away/);
+      rmSync(bench.at('c/left'), { recursive: true });
+      expect((await ctl('cert check')).stderr).not.toContain('@/c/left');
+    });
+
     it('copies to no further member while the program damages one', async () => {
       const { members } = JSON.parse(bench.read('c/cluster.json')) as State;
       const twins = vi

@@ -16,7 +16,7 @@ import { isDue, issuedForMs } from '../../certificates/renewal-time.js';
 import type { Invocation, Run } from '../../command-line/command.js';
 import { badArguments, Exit, ExitCode } from '../../exit.js';
 import { Administrator, openFolder } from './administrator.js';
-import { deliver, isDelivered, lastDelivery } from './delivery.js';
+import { deliver, isDelivered, lastDelivery, needsDelivery } from './delivery.js';
 import { lifetimeOf } from './flag-values.js';
 import { intermediateRenewal, isCaFileOutdated, readOwnCertificate } from './holder-files.js';
 import { folderAuthority } from './open-authority.js';
@@ -172,7 +172,11 @@ class Renewal {
       if (isBehind || isDue(leaf!, Date.now())) throw new Error(text);
       return this.#say(`Warning: ${name}: ${text}`);
     }
-    if ((await isDelivered(folder, holder)) && (await differenceOf(folder, name, served)) === undefined) return;
+    if (
+      !(await needsDelivery(this.#invocation, folder, holder)) &&
+      (await differenceOf(folder, name, served)) === undefined
+    )
+      return;
     if (this.#damaged !== undefined) {
       throw new Error(
         `its files were not copied, to protect the quorum: repair ${this.#damaged}, or add --skip ${this.#damaged}`,
@@ -217,7 +221,7 @@ class Renewal {
       throw new Error(`${text}. Otherwise create the user`);
     }
     await this.#renew(holder);
-    if (!(await isDelivered(folder, holder))) await deliver(this.#invocation, folder, holder);
+    if (await needsDelivery(this.#invocation, folder, holder)) await deliver(this.#invocation, folder, holder);
   }
 
   /** Brings a holder's files in the folder up to date. The certificate comes last, because it decides what is due. */

@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { keyIdOf, readCertificates } from '@kontiki/daemon/tls';
 import { findReplacement } from '@kontiki/diagnosis';
 import { type Chain, endOf } from '../../certificates/chain.js';
-import { ADMIN, type ClusterFolder } from '../../certificates/cluster-folder.js';
+import { ADMIN, type ClusterFolder, type Holder } from '../../certificates/cluster-folder.js';
 import { error, type Remedies } from '../../certificates/diagnose.js';
 import { hostOf, type MemberUrls } from '../../certificates/member-address.js';
 import { probe } from '../../certificates/probe.js';
@@ -35,7 +35,7 @@ export async function checkFolder(invocation: Invocation, folder: ClusterFolder,
     const key = existsSync(keyFile) || name === ADMIN ? keyFile : undefined;
     chains.set(
       name,
-      await checkFile(report, { ...holder, keyFile: key, hosts, usages, remedies: remediesOf(folder, name) }),
+      await checkFile(report, { ...holder, keyFile: key, hosts, usages, remedies: remediesOf(folder, name, kind) }),
     );
     if (!(await checkHolder(report, folder, holder, chains.get(name)))) stale.add(name);
   }
@@ -106,7 +106,7 @@ async function checkMember(
   const ofOther = await signOfOtherAuthority(folder, name, shown);
   // Every other remedy would take the folder to be right.
   if (ofOther !== undefined) return report.add(clientUrl, error(ofOther, OUTDATED_REMEDY));
-  const { renew, ...ofAuthorities } = remediesOf(folder, name);
+  const { renew, ...ofAuthorities } = remediesOf(folder, name, 'member');
   const remedies: Remedies = {
     renew: (flags) => `${renew(flags)}, unless that was done; copy ${certFile} to the member`,
     ...ofAuthorities,
@@ -167,9 +167,13 @@ async function trustsRetired(folder: ClusterFolder, { identity, flags }: Caller,
   return (await probe(url, options)).kind === 'accepted';
 }
 
-function remediesOf(folder: ClusterFolder, name: string): Remedies {
+function remediesOf(folder: ClusterFolder, name: string, kind: Holder['kind']): Remedies {
+  const ifDeparted =
+    kind === 'client' && name !== ADMIN
+      ? `if its user was deleted, or it is no longer needed, move ${folder.at(name)} away. Otherwise: `
+      : '';
   return {
-    renew: (flags) => folder.command(`cert renew ${name}${flags}`),
+    renew: (flags) => ifDeparted + folder.command(`cert renew ${name}${flags}`),
     renewAuthority: `${folder.command('cert renew ca')}, unless that was done; copy each ca.crt`,
     renewIntermediate: intermediateRenewal(folder),
   };

@@ -5,7 +5,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { resolve } from 'node:path';
+import { basename, delimiter, resolve } from 'node:path';
 import { keyIdOf, readCertificates } from '@kontiki/daemon/tls';
 import { BROWSER_FILE } from '../../certificates/browser-files.js';
 import type { ClusterFolder, Holder } from '../../certificates/cluster-folder.js';
@@ -22,6 +22,10 @@ interface DeliveryRecord {
   readonly key: string;
   /** Of the files of that copy. Absent from the start of the next one until its end. */
   readonly sha256?: string;
+  /** A hash of the path and contents of the program that made the last complete copy. */
+  readonly program?: string | undefined;
+  /** Whether a program was given a new key. If that one did not work, its successor must copy the key too. */
+  readonly hasNewKey?: boolean;
 }
 
 /** @returns `undefined` if nothing is known to have been copied */
@@ -39,21 +43,31 @@ export async function isDelivered(folder: ClusterFolder, holder: Holder): Promis
   return (await lastDelivery(folder, holder.name))?.sha256 === (await hashOf(holder));
 }
 
+/** Whether the files or the program have changed. A faulty program may have exited with 0 without copying anything. */
+export async function needsDelivery(invocation: Invocation, folder: ClusterFolder, holder: Holder): Promise<boolean> {
+  const last = await lastDelivery(folder, holder.name);
+  return last?.program !== (await hashOfProgram(invocation)) || !(await isDelivered(folder, holder));
+}
+
 /** @throws Error if the program or the verification fails */
 export async function deliver(
-  { flags, host }: Invocation,
+  invocation: Invocation,
   folder: ClusterFolder,
   holder: Holder,
   member?: { readonly host: string; verify(): Promise<void> },
 ): Promise<void> {
+  const { flags, host } = invocation;
   const { name, kind, caFile, certFile, keyFile } = holder;
   const record = (content: DeliveryRecord): Promise<void> =>
     replaceFile(folder.at(name, RECORD_FILE), `${JSON.stringify(content)}\n`);
   const key = keyIdOf((await readCertificates(certFile))[0]!);
-  const lastKey = (await lastDelivery(folder, name))?.key ?? key;
+  const last: DeliveryRecord = (await lastDelivery(folder, name)) ?? { key };
+  const { hasNewKey = false } = last;
+  const programHash = await hashOfProgram(invocation);
   // After `cert renew --new-key`, the certificate alone would not match the holder's key.
-  const files = [caFile, ...(lastKey === key ? [] : [keyFile]), certFile, folder.at(name, BROWSER_FILE)];
-  await record({ key: lastKey });
+  const needsKey = last.key !== key || (hasNewKey && last.program !== programHash);
+  const files = [caFile, ...(needsKey ? [keyFile] : []), certFile, folder.at(name, BROWSER_FILE)];
+  await record({ key: last.key, program: last.program, hasNewKey });
   const program = flags.text('copy');
   const command = [program, ...files.filter((file) => existsSync(file)).map((file) => resolve(file))];
   const env = { CERT_NAME: name, CERT_KIND: kind, CERT_HOST: member?.host ?? '' };
@@ -61,7 +75,8 @@ export async function deliver(
   await host.stdout.flushed();
   const code = await host.execute(command, env, { stop: { signal, graceMs: GRACE_MS } }).catch((cause: Error) => {
     throw new Error(
-      `its files were not copied (${cause.message}): --copy must name an executable file, without arguments`,
+      `its files were not copied (${cause.message}): --copy must name an executable file, without arguments. ` +
+        'If it is a script, check the interpreter in its first line, and save it with LF line ends, not CRLF',
       { cause },
     );
   });
@@ -70,8 +85,17 @@ export async function deliver(
     throw new Error(`its files were not copied, because ${program} ${cause}: fix that, and the next run copies them`);
   }
   await member?.verify();
-  await record({ key, sha256: await hashOf(holder) });
+  await record({ key, sha256: await hashOf(holder), program: programHash, hasNewKey: hasNewKey || needsKey });
   host.stdout.write(`${name}: copied${member === undefined ? '' : ', and the member serves it'}\n`);
+}
+
+async function hashOfProgram({ flags, host }: Invocation): Promise<string> {
+  const program = flags.text('copy');
+  const folders = basename(program) === program ? (host.env['PATH'] ?? '').split(delimiter) : ['.'];
+  const path = folders.map((folder) => resolve(folder, program)).find((file) => existsSync(file)) ?? program;
+  // A program may be executable without being readable.
+  const contents = await readFile(path).catch(() => '');
+  return createHash('sha256').update(`${path}\0`).update(contents).digest('hex');
 }
 
 async function hashOf({ caFile, certFile }: Holder): Promise<string> {
