@@ -141,7 +141,8 @@ export class EmergencyCompaction {
     if (hasFailed || this.#quotaUsage() < 1) this.#releaseWrites();
   }
 
-  async #freeSpace(): Promise<void> {
+  /** @param overheadBytes  by which the files exceed the data in use even after a defragmentation */
+  async #freeSpace(overheadBytes = 0): Promise<void> {
     const { store, database, consensus, quotaBytes, logger, memory } = this.#ports;
     await this.#waitForWatchers();
     const newest = store.revision - this.#retention;
@@ -154,7 +155,7 @@ export class EmergencyCompaction {
       if (store.compactedRevision > oldest) continue;
       // Files on tmpfs use memory until they are rewritten.
       if (memory !== undefined && memory.stored.fileBytes > 0) await this.#defragment(memory.stored.budgetBytes);
-      const isNearQuota = database.sizeInUseBytes() >= TARGET_SHARE * quotaBytes;
+      const isNearQuota = database.sizeInUseBytes() + overheadBytes >= TARGET_SHARE * quotaBytes;
       if (this.#phase !== 'running' || oldest >= newest || (!isNearQuota && this.#memoryUsage() < START_SHARE)) break;
       const revision = Math.min(newest, oldest + Math.ceil(STEP_SHARE * (store.revision - oldest)));
       try {
@@ -172,6 +173,12 @@ export class EmergencyCompaction {
     }
     await store.compacted();
     if (this.#quotaUsage() >= TARGET_SHARE) await this.#defragment(quotaBytes);
+    // Files can stay larger than their data. Then more history must go, or writes would stop although there is some.
+    const inUseBytes = database.sizeInUseBytes();
+    const wouldFail = this.#quotaUsage() >= 1 && store.revision === newest + this.#retention;
+    if (overheadBytes === 0 && wouldFail && inUseBytes < TARGET_SHARE * quotaBytes) {
+      await this.#freeSpace(database.sizeBytes() - inUseBytes);
+    }
   }
 
   /** Lets a watcher of this member catch up if it is slower than the writers, as a backup can be. */
