@@ -191,6 +191,7 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       'backup/storage/s3-client.ts',
       'backup/storage/s3-proxy.ts',
       'backup/storage/s3-storage.ts',
+      'backup/write/cluster-source.ts',
       'commands/backup/into-cluster.ts',
       'commands/backup/prune.ts',
       'commands/backup/run.ts',
