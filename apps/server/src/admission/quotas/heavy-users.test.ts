@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { holdsTooMuch } from './heavy-users.js';
+import { holdsTooMuch, type Supply } from './heavy-users.js';
 
 const LIMIT = 1000;
 const resources = fc.constantFrom('memory', 'database');
@@ -26,4 +26,21 @@ it.each([
 ])('decides on %s', (_, held, heaviest, room, isRefused) => {
   const supply = { limitBytes: LIMIT, roomBytes: () => room, heaviestBytes: () => heaviest };
   expect(holdsTooMuch(held, { resource: 'memory', ...supply })).toBe(isRefused);
+});
+
+it('a leak ends before memory is so short that the member slows down for everybody', () => {
+  const supplyAt = (usedBytes: number, held: number): Supply => ({
+    resource: 'memory',
+    limitBytes: LIMIT,
+    roomBytes: () => 0.9 * LIMIT - usedBytes,
+    spareBytes: () => 0.7 * LIMIT - usedBytes,
+    heaviestBytes: () => held,
+  });
+  const property = fc.property(fc.nat(0.6 * LIMIT), (otherBytes) => {
+    let held = 0;
+    while (!holdsTooMuch(held, supplyAt(otherBytes + held, held))) held++;
+    expect(otherBytes + held).toBeLessThan(0.7 * LIMIT);
+  });
+  fc.assert(property);
+  expect(holdsTooMuch(20, supplyAt(720, 20)), 'a user who is not the cause').toBe(false);
 });

@@ -38,11 +38,12 @@ export class UserGate {
     this.#holdings = holdings;
     this.#options = options;
     if (memory !== undefined) {
-      this.#memory = this.#supply('memory', memory.stored.budgetBytes, () => {
+      const supply = this.#supply('memory', memory.stored.budgetBytes, () => {
         const { stored } = memory;
         const estimated = THRESHOLDS.full * stored.budgetBytes - estimatedBytes(stored) - holdings.localBytes;
         return Math.min(estimated, measuredRoomBytes(stored, memory.poll()));
       });
+      this.#memory = { ...supply, spareBytes: () => memory.poll().spareBytes };
     }
     const { limitBytes } = quota;
     if (limitBytes !== undefined) {
