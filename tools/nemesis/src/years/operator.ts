@@ -91,15 +91,12 @@ export class Operator {
       age-keygen -o backup.key`);
     this.password = readFileSync(site.path('cluster/ann/password'), 'utf8').trim();
     writeFileSync(site.path('copy'), COPY_PROGRAM, { mode: 0o700 });
-    const logs = [...MEMBERS.map((name) => `${name}/${name}.log`), `${ROTATED_AUDIT}/${ROTATED_AUDIT}.audit.log`];
-    const paths = logs.map((log) => `"${site.path('machines', log)}"`).join(' ');
-    writeFileSync(
-      site.path('logrotate.conf'),
-      `${paths} {\nrotate 30\nmissingok\ncreate\ncompress\ndelaycompress\n}\n`,
-      {
-        mode: 0o600,
-      },
-    );
+    const rule = (log: string, kept: number): string =>
+      `"${site.path('machines', log)}" {\nrotate ${kept}\nmissingok\ncreate\ncompress\ndelaycompress\n}\n`;
+    const rules = MEMBERS.map((name) => rule(`${name}/${name}.log`, 4));
+    // The member deletes old audit files itself, so that it can record that in the chain.
+    rules.push(rule(`${ROTATED_AUDIT}/${ROTATED_AUDIT}.audit.log`, -1));
+    writeFileSync(site.path('logrotate.conf'), rules.join(''), { mode: 0o600 });
     this.#startBackup();
   }
 

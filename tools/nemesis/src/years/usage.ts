@@ -1,7 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { DISK_MIB, type Machine, MIB } from './operator.js';
 
-/** By which the mean of the last quarter may exceed that of the third. Steady growth from zero would give 40 %. */
+/**
+ * By which the peak of the last quarter may exceed the earlier peaks. Steady growth from zero would give 33 %. Disk use
+ * rises and falls by whole log segments, so the mean of a quarter depends on where in that cycle the quarter ends.
+ */
 const MAX_GROWTH = 0.1;
 
 /** The disk use and resident memory of each machine over time, in MiB. */
@@ -29,10 +32,10 @@ export class Usage {
 
   *trends(): Iterable<{ readonly isLevel: boolean; readonly text: string }> {
     for (const [name, quarters] of this.#series) {
-      const means = quarters.map((all) => all.reduce((sum, each) => sum + each, 0) / all.length);
-      const peak = quarters.flat().reduce((a, b) => Math.max(a, b));
-      const text = `${name} levels off: ${means.map(Math.round).join(', ')} MiB by quarter, at most ${Math.round(peak)}`;
-      yield { isLevel: means[3]! <= means[2]! * (1 + MAX_GROWTH), text };
+      const means = quarters.map((all) => Math.round(all.reduce((sum, each) => sum + each, 0) / all.length));
+      const peaks = quarters.map((all) => Math.round(all.reduce((a, b) => Math.max(a, b))));
+      const text = `${name} levels off: peaks of ${peaks.join(', ')} MiB by quarter, means of ${means.join(', ')}`;
+      yield { isLevel: peaks[3]! <= Math.max(...peaks.slice(0, 3)) * (1 + MAX_GROWTH), text };
     }
   }
 }
