@@ -13,7 +13,7 @@ import type { DelegatedCalls } from './delegated-calls.js';
 
 const { range } = rpc.KVDefinition.methods;
 
-/** So many of the newest or oldest keys are read first. They suffice unless most of them are no candidates. */
+/** Number of keys in the first page. It suffices unless most of those keys are not candidates. */
 const SORTED_KEYS = 8;
 /** Keys per request, if all are read. */
 const PAGE_KEYS = 1000;
