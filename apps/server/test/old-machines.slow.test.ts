@@ -1,4 +1,4 @@
-/** The situations of docs/decisions/0036-cluster-identity.md. Restores are in e2e/restored-differently.test.ts. */
+/** "Machines of an earlier cluster" in docs/reference/membership.md. Restores are in e2e/restored-differently.test.ts. */
 import { MemberRemovedError } from '@kontiki/datadir';
 import { MemoryFileSystem } from '@kontiki/std/testing';
 import { type Machine, SimulatedCluster } from '@kontiki-tools/sim';

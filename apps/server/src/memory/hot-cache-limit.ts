@@ -1,4 +1,4 @@
-/* How much memory a member may spend on values that are read repeatedly. docs/reference/sizing.md explains it to operators. */
+/* How much memory a member may spend on values that are read repeatedly. See docs/decisions/0029-memory-and-the-heap.md. */
 
 const MIB = 2 ** 20;
 
