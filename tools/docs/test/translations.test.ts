@@ -16,7 +16,7 @@ it.each(translations)('$file has the commands, output and pictures of its origin
 
 /** Code blocks without their comments, and the names of pictures. */
 function examplesOf(markdown: string): readonly string[] {
-  return [...markdown.matchAll(/```\w+\n(.+?)```|!\[.*?\]\(.*?([^/]+)\)/gs)].map(
+  return [...markdown.matchAll(/```\w+\n(.+?)```|!\[.*?\]\(.*?([^/)]+)\)/gs)].map(
     ([, code, picture]) => picture ?? code!.replace(/^\s*\/\/.*\n/gm, '').replace(/\s*# .*$/gm, ''),
   );
 }
