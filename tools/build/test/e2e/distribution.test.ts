@@ -71,7 +71,7 @@ describe.skipIf(spawnSync('sh', ['-c', 'command -v dpkg && command -v readelf'])
       '-rw-r--r-- root/root TOP/THIRD-PARTY-LICENSES.txt',
       '-rwxr-xr-x root/root TOP/etcd',
       '-rwxr-xr-x root/root TOP/etcdctl',
-      'hrwxr-xr-x root/root TOP/etcdutl link to TOP/etcdctl',
+      '-rwxr-xr-x root/root TOP/etcdutl',
       'hrwxr-xr-x root/root TOP/kontikictl link to TOP/etcdctl',
       'hrwxr-xr-x root/root TOP/kontikid link to TOP/etcd',
       'drwxr-xr-x root/root TOP/systemd/',
@@ -80,6 +80,14 @@ describe.skipIf(spawnSync('sh', ['-c', 'command -v dpkg && command -v readelf'])
       '-rw-r--r-- root/root TOP/systemd/kontiki-renew.timer',
       '-rw-r--r-- root/root TOP/systemd/kontikid.service',
     ]);
+  });
+
+  it("each of etcd's programs can be extracted alone", () => {
+    const archive = writeArchive(release, folder);
+    for (const name of ['etcd', 'etcdctl', 'etcdutl']) {
+      const extract = `tar -xf ${archive} -C ${name} --strip-components=1 --no-anchored ${name}`;
+      expect(sh(`mkdir ${name}; ${extract}; cmp /bin/true ${name}/${name}; ls ${name}`)).toBe(name);
+    }
   });
 
   it("the Debian package has no file of etcd's packages, and everyone can read it", () => {
