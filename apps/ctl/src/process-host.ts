@@ -16,13 +16,15 @@ import { toText } from './text.js';
 export function processHost(signals: ProcessSignals): Host {
   const descriptors = inheritedDescriptors();
   let children = 0;
+  const etcdName = ['etcdctl', 'etcdutl'].find((name) => name === basename(process.argv[1] ?? ''));
   return {
-    name: ['etcdctl', 'etcdutl'].find((name) => name === basename(process.argv[1] ?? '')) ?? 'kontikictl',
+    name: etcdName ?? 'kontikictl',
     words: wordsOf(process.argv.slice(2)),
     env: process.env,
     stdin: new ProcessInput(),
     stdout: new ProcessOutput(process.stdout),
-    stderr: new ProcessOutput(process.stderr),
+    // Tools run etcd's programs on a pseudo-terminal, and match their log lines and errors.
+    stderr: new ProcessOutput(process.stderr, { isParsed: etcdName !== undefined }),
     now: () => performance.now(),
     sleep: (milliseconds) => delay(milliseconds, undefined, { ref: true }),
     // A command must not outlive the process that keeps its lock.

@@ -22,9 +22,10 @@ export class ProcessOutput implements Output {
   #isScheduled = false;
   #written: Promise<void> = Promise.resolve();
 
-  constructor(stream: OutputStream) {
+  /** @param isParsed  a terminal gets the same text as a pipe, except that control characters are still escaped */
+  constructor(stream: OutputStream, { isParsed = false }: { readonly isParsed?: boolean } = {}) {
     this.#stream = stream;
-    this.isTerminal = stream.isTTY === true;
+    this.isTerminal = stream.isTTY === true && !isParsed;
   }
 
   get columns(): number | undefined {
@@ -61,7 +62,7 @@ export class ProcessOutput implements Output {
 
   #encodeText(): void {
     // Stored text must not control the terminal it is shown on.
-    if (this.#text !== '') this.#add(toBytes(this.isTerminal ? forTerminal(this.#text) : this.#text));
+    if (this.#text !== '') this.#add(toBytes(this.#stream.isTTY ? forTerminal(this.#text) : this.#text));
     this.#text = '';
   }
 

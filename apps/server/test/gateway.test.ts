@@ -49,10 +49,11 @@ describe('the JSON gateway', () => {
     expect((await put(`http://${server.endpoint}`)).status).toBe(200);
   });
 
-  it('names the storage version of a snapshot, as etcd does', async () => {
+  it('names the storage version of a snapshot after each blob, as etcd does', async () => {
     const response = await fetch(`http://${server.endpoint}/v3/maintenance/snapshot`, { method: 'POST', body: '{}' });
-    const [first = ''] = (await response.text()).split('\n');
-    expect(JSON.parse(first).result.version).toBe('3.7.0');
+    for (const line of (await response.text()).trimEnd().split('\n')) {
+      expect(line).toMatch(/^\{"result":\{("remaining_bytes":"\d+",)?"blob":"[^"]+","version":"3\.7\.0"\}\}$/);
+    }
   });
 
   it('says in the status of a member how much of each limit is in use', async () => {

@@ -2,7 +2,7 @@
  * Entry point of the proxies, `kontikid gateway` and `kontikid grpc-proxy`: loaded only by these commands.
  */
 
-import { openLogger, type ServerLogger } from '@kontiki/daemon/log';
+import { defaultLogFormat, openLogger, type ServerLogger } from '@kontiki/daemon/log';
 import { SystemdNotifier, shutDownOnSignal } from '@kontiki/daemon/process';
 import { type ProcessSignals, systemResolver } from '@kontiki/std/node';
 import { type ProxyFlags, parseArguments, usageOf, type ValuesOf } from './arguments.js';
@@ -39,7 +39,7 @@ async function run<Flags extends ProxyFlags>(
   const isDebug = 'debug' in parsed.values && parsed.values['debug'] === true;
   const logger = openLogger({
     level: isDebug ? 'debug' : 'info',
-    format: process.stderr.isTTY ? 'terminal' : 'json',
+    format: defaultLogFormat(process),
     outputs: [{ kind: 'stderr' }],
     rotation: undefined,
   });

@@ -3,6 +3,7 @@ import { type LogFields, noopLogger } from '@kontiki/std';
 import { expect, it } from 'vitest';
 import { OwnAddress } from './own-address.js';
 import { syncEndpoints } from './sync-endpoints.js';
+import { fakeCluster } from './testing/fake-servers.js';
 
 /** @returns the endpoints that the proxy uses afterwards, if they are replaced, and its log */
 async function sync(members: readonly Partial<rpc.Member>[], needsTls = false) {
@@ -15,6 +16,7 @@ async function sync(members: readonly Partial<rpc.Member>[], needsTls = false) {
         rpc.MemberListResponse.encode(rpc.MemberListResponse.fromPartial({ members: [...members] })).finish(),
       use: (endpoints) => {
         used = endpoints.map(({ address }) => address);
+        return false;
       },
     },
     own: await OwnAddress.of('127.0.0.1:9'),
@@ -43,4 +45,20 @@ it('a proxy that uses TLS does not go over to plain text', async () => {
     used: undefined,
     lines: [{ message: 'Auto sync endpoints failed.' }],
   });
+});
+
+it('logs at level info whenever the set of endpoints changes', async () => {
+  const { upstream } = fakeCluster();
+  const own = await OwnAddress.of('127.0.0.1:9');
+  const levels: string[] = [];
+  const logger = { ...noopLogger, info: () => levels.push('info'), debug: () => levels.push('debug') };
+  for (const ports of [[1], [1, 2], [2, 1], [2], [1]]) {
+    const members = ports.map((port) => ({ name: 'm', clientURLs: [`http://127.0.0.1:${port}`] }));
+    const unary = async () => rpc.MemberListResponse.encode(rpc.MemberListResponse.fromPartial({ members })).finish();
+    // The address of a fake server is its number.
+    const use: typeof upstream.use = (endpoints) =>
+      upstream.use(endpoints.map((each) => ({ ...each, address: each.address.at(-1)! })));
+    await syncEndpoints({ upstream: { unary, use }, own, needsTls: false, logger });
+  }
+  expect(levels).toEqual(['info', 'info', 'debug', 'info', 'info']);
 });

@@ -34,8 +34,8 @@ export async function syncEndpoints({ upstream, own, needsTls, logger }: SyncOpt
       if (!isOwn && (endpoint.secure || !needsTls)) usable.set(url, endpoint);
     }
     if (usable.size === 0) throw new Error(`none of the client URLs of the members can be used: ${all.join(', ')}`);
-    upstream.use([...usable.values()]);
-    logger.debug('set etcd endpoints by autoSync', { endpoints: [...usable.keys()] });
+    const hasChanged = upstream.use([...usable.values()]);
+    logger[hasChanged ? 'info' : 'debug']('set etcd endpoints by autoSync', { endpoints: [...usable.keys()] });
   } catch (error) {
     logger.warn('Auto sync endpoints failed.', { error: (error as Error).message });
   }

@@ -95,9 +95,10 @@ export class Upstream {
     return this.#current;
   }
 
-  /** Replaces the endpoints, unless there are none. Calls in progress stay where they are. */
-  use(endpoints: readonly ProxiedEndpoint[]): void {
-    if (endpoints.length === 0) return;
+  /** Replaces the endpoints, unless there are none. Calls in progress stay where they are. @returns whether they differ */
+  use(endpoints: readonly ProxiedEndpoint[]): boolean {
+    if (endpoints.length === 0) return false;
+    const before = this.#servers;
     const known = [...this.#servers, ...this.#former];
     this.#servers = endpoints.map(
       (wanted) =>
@@ -107,6 +108,7 @@ export class Upstream {
     this.#former.clear();
     for (const server of known) if (!this.#servers.includes(server)) this.#former.add(server);
     if (this.#former.has(this.#current)) this.#current = this.#servers[0]!;
+    return before.length !== this.#servers.length || this.#servers.some((server) => !before.includes(server));
   }
 
   /** The first server that was not tried, beginning with the current one. `undefined` if all were. */

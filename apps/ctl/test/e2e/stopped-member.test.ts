@@ -1,5 +1,5 @@
 import { type SpawnSyncReturns, spawnSync } from 'node:child_process';
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createClient } from '@kontiki/client';
 import { findKontiki, ServerProcess } from '@kontiki-tools/harness';
@@ -54,6 +54,15 @@ describe.skipIf(findKontiki() === undefined)('a stopped member whose log is not 
     const command = `'${process.execPath}' '${program}' snapshot status data/member/snap/db -w json`;
     const { stdout } = spawnSync('script', ['-qc', command, '/dev/null'], { cwd: member.directory, encoding: 'utf8' });
     expect(JSON.parse(stdout.trimEnd().split('\n').at(-1)!)).toMatchObject({ totalKey: 389 });
+  });
+
+  it.runIf(hasScript)("under etcd's name, a terminal gets etcd's log lines and errors", () => {
+    symlinkSync(program, join(member.directory, 'etcdctl'));
+    const etcdctl = `'${process.execPath}' etcdctl`;
+    const command = `ETCDCTL_UNKNOWN=1 ${etcdctl} snapshot status missing; ${etcdctl} get a --rev=x`;
+    const { stdout } = spawnSync('script', ['-qc', command, '/dev/null'], { cwd: member.directory, encoding: 'utf8' });
+    expect(stdout).toMatch(/^\{"level":"warn",.*"msg":"unrecognized environment variable"/m);
+    expect(stdout).toContain('strconv.ParseInt: parsing "x": invalid syntax');
   });
 
   it('rollback refuses a running member, an unknown format and a foreign log, and converts a killed member', async () => {

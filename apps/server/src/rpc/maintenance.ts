@@ -182,24 +182,27 @@ async function downgradeStep(downgrades: Downgrades, action: number, target: str
   throw new ServerError('UnknownMethod');
 }
 
-/** An encoded SnapshotResponse. */
+/** An encoded SnapshotResponse. Its fields are in the order of their numbers, which the JSON gateway keeps. */
 class SnapshotChunk implements OutgoingMessage {
   readonly byteLength: number;
   readonly #head: Uint8Array;
   readonly #blob: Uint8Array;
+  readonly #tail: Uint8Array;
 
   /** @param storageVersion  tells which servers can restore the snapshot */
   constructor(remainingBytes: number, blob: Uint8Array, storageVersion: string) {
-    const rest = { header: undefined, remainingBytes, blob: EMPTY, version: storageVersion };
-    const writer = rpc.SnapshotResponse.encode(rest, new BinaryWriter());
+    const empty = { header: undefined, remainingBytes: 0, blob: EMPTY, version: '' };
+    const writer = rpc.SnapshotResponse.encode({ ...empty, remainingBytes }, new BinaryWriter());
     this.#head = writer.tag(SnapshotResponseTag.blob).uint32(blob.length).finish();
     this.#blob = blob;
-    this.byteLength = this.#head.length + blob.length;
+    this.#tail = rpc.SnapshotResponse.encode({ ...empty, version: storageVersion }, new BinaryWriter()).finish();
+    this.byteLength = this.#head.length + blob.length + this.#tail.length;
   }
 
   writeTo(into: Uint8Array, at: number): void {
     into.set(this.#head, at);
     copyShared(this.#blob, into, at + this.#head.length);
+    into.set(this.#tail, at + this.#head.length + this.#blob.length);
   }
 }
 

@@ -1,4 +1,5 @@
 /** The log and its files. */
+export { defaultLogFormat } from './default-format.js';
 export { LogSink } from './log-sink.js';
 export type { LogTarget } from './log-target.js';
 export { openLogger, type ServerLogger } from './logger.js';
