@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Installs the programs of Debian and PyPI that the acceptance tests use: Prometheus, nginx, logrotate and Python clients.
-# They are unpacked into .setup/programs; nothing is installed on the system, and no service is started. Programs that are not available
+# Installs the programs of Debian and PyPI that the acceptance tests use: Prometheus, nginx, logrotate, etcd and Python clients.
+# They are unpacked into .setup; nothing is installed on the system, and no service is started. Programs that are not available
 # are listed, and their tests are skipped.
 set -uo pipefail
 cd "$(dirname "$0")/../.."
@@ -28,6 +28,18 @@ if [ ! -x "$target/usr/sbin/logrotate" ]; then
     echo "logrotate is in .setup/programs"
   else
     echo "could not install logrotate: its tests will say they were skipped"
+  fi
+fi
+
+# In a folder of its own, so that no other test takes this old release for the reference.
+if [ ! -x .setup/debian-etcd/usr/bin/etcd ]; then
+  if command -v apt-get >/dev/null && (
+    target="$PWD/.setup/debian-etcd"
+    unpack etcd-server etcd-client || { apt-get -qq update && unpack etcd-server etcd-client; }
+  ); then
+    echo "Debian's etcd package is in .setup/debian-etcd"
+  else
+    echo "could not install Debian's etcd package: its tests will say they were skipped"
   fi
 fi
 

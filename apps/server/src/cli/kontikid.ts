@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { checkBootstrap, KONTIKI_VERSION } from '@kontiki/cluster';
-import { openLogger, type ServerLogger } from '@kontiki/daemon/log';
+import { defaultLogFormat, openLogger, type ServerLogger } from '@kontiki/daemon/log';
 import { errorText, SystemdNotifier, shutDownOnSignal } from '@kontiki/daemon/process';
 import { MemberRemovedError } from '@kontiki/datadir';
 import { type ProcessSignals, readSmallFileSync, systemClock, systemResolver } from '@kontiki/std/node';
@@ -17,6 +17,7 @@ import { Server } from '../server/server.js';
 import { START_GRACE_MS, Supervisor } from '../server/supervisor.js';
 import { closeDebugger } from './close-debugger.js';
 import { configureHeap } from './heap.js';
+import { checkPackagedEtcd } from './packaged-etcd.js';
 import { welcomeText } from './welcome.js';
 import { leaveWorkingDirectory } from './working-directory.js';
 
@@ -47,6 +48,9 @@ export async function kontikid(signals: ProcessSignals): Promise<void> {
   }
   if (parsed.kind === 'fail') return exitWithUsageError(parsed.message);
   const configFile = findConfigFile(process.argv.slice(2), process.env);
+  // A configuration file replaces the variables of the unit.
+  const refusal = configFile === undefined ? checkPackagedEtcd(parsed.options, process.env) : undefined;
+  if (refusal !== undefined) return exitWithUsageError(refusal);
   // A member with data ignores the bootstrap flags, so only a new one needs valid ones.
   const { dataDirectory, walDirectory = `${dataDirectory}/member/wal` } = parsed.options.member;
   const isPod = parsed.options.clustering.statefulSet !== undefined;
@@ -57,7 +61,7 @@ export async function kontikid(signals: ProcessSignals): Promise<void> {
     return exitWithUsageError(hint === undefined ? problem : `${problem} (${hint})`);
   }
 
-  const isOnTerminal = parsed.hasDefaultLog && process.stderr.isTTY;
+  const isOnTerminal = parsed.hasDefaultLog && defaultLogFormat(process) === 'terminal';
   let logger: ServerLogger;
   try {
     const log = openLogger({ ...parsed.options.logging, ...(isOnTerminal && { format: 'terminal' }) });

@@ -115,7 +115,7 @@ export const observingFlags: FlagTable<ObservingFlags> = {
     type.choice('json', 'console'),
     'json',
     '3.6',
-    'Log format: json (one object per line) or console (readable columns). If neither this flag nor --log-outputs is set, a terminal gets readable lines',
+    'Log format: json (one object per line) or console (readable columns). If neither this flag nor --log-outputs is set, a terminal gets readable lines, unless the program is named etcd',
   ),
   'enable-log-rotation': flag(
     'Logging',
