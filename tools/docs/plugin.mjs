@@ -1,5 +1,5 @@
-// A TypeDoc plugin: titles of entry points and guides, and the grouping of exports.
-import { Application, Comment, CommentTag, Converter, ReflectionKind } from 'typedoc';
+// A TypeDoc plugin: titles of guides, and the grouping of the client's exports.
+import { Comment, CommentTag, Converter, ReflectionKind } from 'typedoc';
 
 /** The group of an export, by its source file: the first matching path prefix counts. */
 const TOPICS = [
@@ -17,10 +17,6 @@ const TITLE = /^\s*# (.+)\n+/;
 
 /** @param {import('typedoc').Application} app */
 export function load(app) {
-  app.on(Application.EVENT_BOOTSTRAP_END, () => {
-    // The rest of the site, of which the API is a part.
-    app.options.setValue('navigationLinks', { Documentation: process.env.DOCS_BASE ?? '/' });
-  });
   app.converter.on(Converter.EVENT_CREATE_DOCUMENT, (_context, document) => {
     document.name = TITLE.exec(document.content[0]?.text ?? '')?.[1] ?? document.name;
   });
@@ -29,10 +25,9 @@ export function load(app) {
     if (parameter.name === '__namedParameters') parameter.name = 'options';
   });
   app.converter.on(Converter.EVENT_RESOLVE_BEGIN, ({ project }) => {
-    for (const door of project.getChildrenByKind(ReflectionKind.Module)) {
-      if (door.name === 'index') for (const child of door.children ?? []) categorize(project, child);
-      door.name = door.name === 'index' ? project.name : `${project.name}/${door.name}`;
-    }
+    if (project.name !== '@kontiki/client') return;
+    const [main] = project.getChildrenByKind(ReflectionKind.Module);
+    for (const child of main.children) categorize(project, child);
   });
   app.converter.on(Converter.EVENT_RESOLVE_END, ({ project }) => {
     // The page already has the name of the project.

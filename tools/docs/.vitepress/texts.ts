@@ -1,4 +1,11 @@
+import { API_PACKAGES } from '../src/api-packages.js';
 import type { SidebarItem } from '../src/sidebar.js';
+
+/** With a target, the browser loads these pages itself. The router of VitePress does not know them. */
+const API_MENU = {
+  text: 'API',
+  items: API_PACKAGES.map((name) => ({ text: `@kontiki/${name}`, link: `/api/${name}/index.html`, target: '_self' })),
+};
 
 /** Title, menus and labels of the English pages. */
 export function english(sidebar: readonly SidebarItem[]) {
@@ -6,10 +13,10 @@ export function english(sidebar: readonly SidebarItem[]) {
     description: 'An etcd-compatible, strongly consistent, distributed key-value store in TypeScript',
     themeConfig: {
       nav: [
-        { text: 'Start', link: '/five-minutes.html' },
-        { text: 'Guides', link: '/guides/tls.html' },
-        { text: 'Reference', link: '/reference/flags.html' },
-        { text: 'Client', link: '/packages/client/' },
+        { text: 'Manual', link: '/install.html' },
+        { text: 'All pages', link: '/all-pages.html' },
+        API_MENU,
+        { text: 'Contribute', link: '/internals/' },
       ],
       sidebar: sidebar as SidebarItem[],
       outline: { level: [2, 3] as [number, number] },
@@ -26,6 +33,7 @@ export function chinese(sidebar: readonly SidebarItem[]) {
         { text: '快速上手', link: '/zh/five-minutes.html' },
         { text: '概念', link: '/zh/concepts.html' },
         { text: '从 etcd 迁移', link: '/zh/coming-from/etcd.html' },
+        API_MENU,
       ],
       sidebar: sidebar as SidebarItem[],
       outline: { level: [2, 3] as [number, number], label: '本页内容' },

@@ -38,6 +38,8 @@ function titleOf(markdown: string): string | undefined {
 
 /** Where the site has a file of the repository: at its own path, without `docs/`, and with `README.md` as the index of its folder. */
 export function sitePathOf(file: string): string {
+  // The README of the root is the index of the site.
+  if (file === 'docs/README.md') return 'all-pages.md';
   const path = file.replace(/^docs\//, '').replace(/(^|\/)README\.md$/, '$1index.md');
   return path.includes('/') ? path : path.toLowerCase();
 }
