@@ -10,7 +10,7 @@ it('loads from an ES module bundle with the documented externals', () => {
   const contents = "import { ReplicatedLevel as L } from './src/abstract-level/index.js'; console.log(typeof L);";
   const { outputFiles } = buildSync({
     stdin: { contents, resolveDir: cwd },
-    external: readFileSync(`${cwd}/../../docs/install.md`, 'utf8').match(/(?<=--external:)[a-z-]+/g)!,
+    external: readFileSync(`${cwd}/../../docs/reference/packages.md`, 'utf8').match(/(?<=--external:)[a-z-]+/g)!,
     conditions: ['@kontiki/source'],
     bundle: true,
     format: 'esm',

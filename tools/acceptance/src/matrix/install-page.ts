@@ -12,7 +12,7 @@ export interface Usage {
   readonly node: string;
 }
 
-/** The commands of `docs/install.md`, for a shell. */
+/** The commands of `docs/install.md` and `docs/reference/packages.md`, for a shell. */
 export interface InstallPage {
   /** Fills the folder `vendor` from the git URL. */
   readonly pack: string;
@@ -26,11 +26,13 @@ const ROW = /^\| (\w+) \| `(.+?)` \| `(.+?) kontikid` \| `(.+?) app\.js` \|$/gm;
 
 /** Reads the page, with this checkout in place of the sample path. @throws Error if a command is missing */
 export function readInstallPage(): InstallPage {
-  const page = readFileSync(join(repositoryRoot, 'docs', 'install.md'), 'utf8');
+  const page = ['install.md', 'reference/packages.md']
+    .map((file) => readFileSync(join(repositoryRoot, 'docs', file), 'utf8'))
+    .join('');
   const [pack, direct] = [...page.matchAll(/```sh\n([\s\S]*?)```/g)].map(([, commands]) =>
     commands!.trim().replaceAll('/path/to/kontiki', `"${repositoryRoot}"`),
   );
-  if (!pack || !direct) throw new Error('docs/install.md does not have two blocks of commands');
+  if (!pack || !direct) throw new Error('docs/install.md and docs/reference/packages.md each need an sh block');
   const rows = [...page.matchAll(ROW)];
   const usages = new Map(
     rows.map(([, name, install, exec, node]) => [name!, { install: install!, exec: exec!, node: node! }]),

@@ -12,7 +12,7 @@ export interface Registries {
 
 /** One version of a package manager. */
 export interface PackageManager {
-  /** As in `docs/install.md`. */
+  /** As in `docs/reference/packages.md`. */
   readonly name: string;
   /** Installs it if necessary. @returns the path of its program; default: the one on the `PATH` */
   readonly program?: () => string;

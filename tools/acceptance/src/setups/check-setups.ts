@@ -40,7 +40,7 @@ const RUNNERS = {
     args: ['--test'],
     isCommonJs: true,
     imports: `import { mock, test } from 'node:test';`,
-    // As in docs/install.md.
+    // As in docs/reference/packages.md.
     fake: `
       mock.timers.enable({ apis: ['setTimeout', 'setInterval', 'Date'] });
       mock.method(performance, 'now', () => Date.now());
