@@ -1,4 +1,4 @@
-# Publishes what CONTRIBUTING.md describes under "Releases": a tag starts it.
+# Publishes what docs/internals/releases.md describes: a tag starts it.
 name: release
 on:
   push:
@@ -100,13 +100,7 @@ jobs:
         with: { node-version: 24, package-manager-cache: false }
       - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
         with: { name: packages, path: dist/packages }
-      # A trusted publisher cannot create a package. The secret exists only for a release with new names.
-      - env:
-          NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
-        run: |
-          registry=$(npm config get registry)
-          [ -z "$NPM_TOKEN" ] || npm config set "${registry#*:}:_authToken" "$NPM_TOKEN"
-          node tools/build/src/publish.mjs dist/packages "$GITHUB_REF_NAME"
+      - run: node tools/build/src/publish.mjs dist/packages "$GITHUB_REF_NAME"
   # Has the right to write to the repository, so it runs none of its code.
   github-release:
     needs: [publish]

@@ -19,9 +19,13 @@ const AT_THE_BEGINNING = new RegExp(`^# \\S+\\n\\n(?:(?:[^\\n]+\\n)+\\n){1,2}${E
 
 /** @throws Error if the README does not begin with a sentence, an install command, an example and its output */
 export function readQuickStart(name: string): QuickStart {
+  return parseQuickStart(name, join(repositoryRoot, name === 'server' ? 'apps' : 'packages', name, 'README.md'));
+}
+
+/** Like {@link readQuickStart}, for a README at any path. */
+export function parseQuickStart(name: string, path: string): QuickStart {
   // The server's begins with its commands.
-  const [folder, pattern] = name === 'server' ? ['apps', EXAMPLE] : ['packages', AT_THE_BEGINNING];
-  const path = join(repositoryRoot, folder, name, 'README.md');
+  const pattern = name === 'server' ? EXAMPLE : AT_THE_BEGINNING;
   const found = pattern.exec(readFileSync(path, 'utf8'))?.groups;
   if (found === undefined) {
     throw new Error(`${path} does not begin with a sentence, "npm install …", an example and its output`);

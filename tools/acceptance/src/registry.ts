@@ -8,7 +8,9 @@ import { freePorts, repositoryRoot, until } from '@kontiki-tools/harness';
 
 /** The last one that runs on Node 20. */
 const VERDACCIO = '6.8.0';
-const OUR_NAMES = ['kontiki', 'kontikictl', '@kontiki/*'];
+/** The scope of an owner who does not have `@kontiki`. */
+export const OTHER_SCOPE = '@rehearsal';
+const OUR_NAMES = ['kontiki', 'kontikictl', '@kontiki/*', `${OTHER_SCOPE}/*`];
 /** With these npm would take settings or an identity from the caller, and sign what it publishes. */
 const FOREIGN = /^(npm_|node_auth_token$|github_|gitlab_|actions_|sigstore_|ci$|ci_)/i;
 
@@ -65,11 +67,6 @@ export class LoopbackRegistry {
     return registry;
   }
 
-  /** Allows to publish. */
-  get token(): string {
-    return this.#token;
-  }
-
   /**
    * The environment of a new machine whose npm knows only this registry.
    * @throws Error if npm would still use another one
@@ -78,6 +75,7 @@ export class LoopbackRegistry {
     const home = mkdtempSync(join(this.#folder, 'npm-'));
     const settings = {
       '@kontiki:registry': this.url,
+      [`${OTHER_SCOPE}:registry`]: this.url,
       cache: join(home, 'cache'),
       noproxy: '127.0.0.1',
       audit: false,
@@ -92,7 +90,7 @@ export class LoopbackRegistry {
       npm_config_registry: this.url,
       npm_config_userconfig: join(home, 'npmrc'),
     };
-    for (const setting of ['registry', '@kontiki:registry']) {
+    for (const setting of ['registry', '@kontiki:registry', `${OTHER_SCOPE}:registry`]) {
       if (npmSetting(setting, env) !== this.url) throw new Error(`npm does not take ${this.url} as its ${setting}`);
     }
     return env;

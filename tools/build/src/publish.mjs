@@ -1,7 +1,7 @@
 // @ts-check
 // Publishes the tarballs of a folder. It imports only Node's modules: the job that may publish installs nothing.
 import { execFileSync, spawnSync } from 'node:child_process';
-import { readdirSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -18,6 +18,8 @@ import { fileURLToPath } from 'node:url';
  * @typedef {(args: string[]) => { status: number | null, stdout: string }} Npm
  */
 
+const OTHER_SCOPE_HINT = 'If the name or its scope is not yours, follow docs/internals/releases.md#another-scope';
+
 /**
  * Publishes each package whose version is new, after those that it depends on. What can be known to fail is checked
  * for all of them first. After a failure it can be run again.
@@ -28,7 +30,7 @@ import { fileURLToPath } from 'node:url';
  * @throws {Error} with the cause and the remedy
  */
 export function publish(packages, { npm, tag, provenance }) {
-  const server = packages.find(({ name }) => name === 'kontiki');
+  const server = packages.find(({ name }) => name.split('/').at(-1) === 'kontiki');
   if (server === undefined) throw new Error('there is no tarball of kontiki: run `npm run pack -- --for-registry`');
   if (packages.some((each) => each.private)) {
     throw new Error('these tarballs are to be installed as files: run `npm run pack -- --for-registry`');
@@ -42,7 +44,7 @@ export function publish(packages, { npm, tag, provenance }) {
   const newNames = packages.map(({ name }) => name).filter((name) => published.get(name)?.length === 0);
   if (newNames.length > 0 && npm(['whoami']).status !== 0) {
     throw new Error(
-      `a trusted publisher cannot create ${newNames.join(', ')}: see "The first release" in CONTRIBUTING.md`,
+      `cannot create ${newNames.join(', ')} without \`npm login\`: follow docs/internals/releases.md#the-first-release`,
     );
   }
   const pending = inOrder(packages).filter(({ name, version }) => !published.get(name)?.includes(version));
@@ -50,7 +52,8 @@ export function publish(packages, { npm, tag, provenance }) {
     // Nobody gets a prerelease who has not asked for it.
     const flags = ['--access=public', `--tag=${version.includes('-') ? 'next' : 'latest'}`];
     if (npm(['publish', tarball, ...flags, ...(provenance ? ['--provenance'] : [])]).status !== 0) {
-      throw new Error(`${name} was not published: remove the cause above, and run this again`);
+      const hint = newNames.includes(name) ? `. ${OTHER_SCOPE_HINT}` : '';
+      throw new Error(`${name} was not published: remove the cause above, and run this again${hint}`);
     }
   }
   return pending.map(({ name }) => name);
@@ -72,14 +75,19 @@ function publishedVersionsOf({ name, repository }, npm) {
   }
   // Otherwise a stranger's version would be skipped as ours, and installed with our other packages.
   if (pathOf(answer.repository?.url) !== pathOf(repository.url)) {
-    throw new Error(`${name} on the registry is from ${answer.repository?.url}, not from ${repository.url}`);
+    throw new Error(
+      `${name} on the registry is from ${answer.repository?.url}, not from ${repository.url}. ${OTHER_SCOPE_HINT}`,
+    );
   }
   return [answer.versions].flat();
 }
 
-/** npm rewrites the scheme and the end of a repository's address. */
+/** npm rewrites the scheme and the end of a repository's address, and a clone's origin may differ in case. */
 function pathOf(url = '') {
-  return url.replace(/^(?:[a-z+]+:\/\/)?(?:git@)?|\.git$/g, '').replace(':', '/');
+  return url
+    .replace(/^(?:[a-z+]+:\/\/)?(?:git@)?|\.git$/g, '')
+    .replace(':', '/')
+    .toLowerCase();
 }
 
 /** @param {readonly Packed[]} packages */
@@ -89,7 +97,9 @@ function inOrder(packages) {
     const needed = { ...each.dependencies, ...each.peerDependencies };
     return [...packages.filter(({ name }) => name in needed).flatMap(withNeeded), each];
   };
-  return [...new Set(packages.flatMap(withNeeded))];
+  // Scoped names go first: someone who does not own the scope must not publish READMEs that recommend it.
+  const scoped = packages.filter(({ name }) => name.startsWith('@'));
+  return [...new Set([...scoped, ...packages].flatMap(withNeeded))];
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
@@ -101,7 +111,7 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
     return spawnSync('npm', args, { stdio: ['inherit', output, output], encoding: 'utf8' });
   };
   try {
-    const packages = readdirSync(folder)
+    const packages = (existsSync(folder) ? readdirSync(folder) : [])
       .filter((name) => name.endsWith('.tgz'))
       .map((name) => resolve(folder, name))
       .map((tarball) => {

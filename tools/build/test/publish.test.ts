@@ -66,6 +66,23 @@ describe('publishing', () => {
     expect(calls).toEqual([]);
   });
 
+  it('publishes nothing for someone who does not own the scope, and everything under their own', () => {
+    const { npm: allowing, calls } = registryWith({}, true);
+    const npm: Npm = (args) =>
+      args[0] === 'publish' && args[1]!.startsWith('@kontiki/') ? { status: 1, stdout: '' } : allowing(args);
+    const options = { npm, tag: 'v0.2.0', provenance: false };
+    expect(() => publish([packed('kontiki'), packed('@kontiki/std')], options)).toThrow('#another-scope');
+    expect(calls).toEqual([]);
+    expect(publish([packed('@acme/kontiki'), packed('@acme/std')], options)).toEqual(['@acme/kontiki', '@acme/std']);
+  });
+
+  it('accepts a first release from a clone whose origin was typed in another case', () => {
+    const { npm } = registryWith({
+      kontiki: { versions: ['0.2.0'], repository: { url: 'https://git.test/Team/Kontiki' } },
+    });
+    expect(publish([packed('kontiki')], { npm, provenance: true })).toEqual([]);
+  });
+
   it('stops at a package that is refused, so that none appears without what it needs', () => {
     const { npm, calls } = registryWith(ALL);
     const refusing: Npm = (args) =>
@@ -75,11 +92,12 @@ describe('publishing', () => {
   });
 });
 
-it('a tag is published only after all tests have passed', () => {
+it('a tag is published only after all tests have passed, and without a secret', () => {
   const [release, test] = ['release', 'test'].map((name) =>
     parse(readFileSync(join(root, '.github', 'workflows', `${name}.yml`), 'utf8')),
   );
   expect(release.jobs.test?.uses).toBe('./.github/workflows/test.yml');
+  expect(JSON.stringify(release)).not.toContain('secrets.');
   expect(test.on).toHaveProperty('workflow_call');
   expect(release.jobs.publish.needs).toEqual(expect.arrayContaining(['test', 'executables', 'image-and-chart']));
   expect(release.jobs['github-release'].needs).toContain('publish');

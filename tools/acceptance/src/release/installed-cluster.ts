@@ -4,26 +4,31 @@ import { type ServerProcess, until } from '@kontiki-tools/harness';
 import { startCluster } from '../installed-server.js';
 import { shell } from './workflow.js';
 
-const INSTALL = 'npm install --global kontiki kontikictl';
-
 /** Three members of the newest release of a registry, installed and upgraded as docs/reference/versions.md says. */
 export class InstalledCluster {
   readonly #members: readonly ServerProcess[];
   readonly #run: (command: string) => string;
+  #packages: string;
+  #nextKey = 0;
 
-  private constructor(members: readonly ServerProcess[], run: (command: string) => string) {
+  private constructor(members: readonly ServerProcess[], run: (command: string) => string, packages: string) {
+    this.#packages = packages;
     this.#members = members;
     this.#run = (command) => run(`export ETCDCTL_ENDPOINTS=${members.map(({ endpoint }) => endpoint)}\n${command}`);
   }
 
-  /** @param prefix  the folder for global packages @param machine  the environment of npm */
-  static async start(prefix: string, machine: NodeJS.ProcessEnv): Promise<InstalledCluster> {
+  /**
+   * @param prefix  the folder for global packages
+   * @param machine  the environment of npm
+   * @param packages  the names of the two programs' packages, separated by a space
+   */
+  static async start(prefix: string, machine: NodeJS.ProcessEnv, packages: string): Promise<InstalledCluster> {
     const bin = join(prefix, 'bin');
     const patience = { ETCDCTL_DIAL_TIMEOUT: '20s', ETCDCTL_COMMAND_TIMEOUT: '20s' };
     const env = { ...machine, ...patience, npm_config_prefix: prefix, PATH: `${bin}${delimiter}${machine['PATH']}` };
     const run = (command: string): string => shell(command, prefix, env);
-    run(INSTALL);
-    return new InstalledCluster(await startCluster(join(bin, 'kontikid')), run);
+    run(`npm install --global ${packages}`);
+    return new InstalledCluster(await startCluster(join(bin, 'kontikid')), run, packages);
   }
 
   /** The version of Kontiki that each member runs. */
@@ -37,14 +42,20 @@ export class InstalledCluster {
   }
 
   /** Replaces the files under the running members and restarts one after the other. @returns the writes meanwhile */
-  async upgrade(): Promise<number> {
+  async upgrade(packages: string = this.#packages): Promise<number> {
     this.#run('kontikictl put before upgrade');
     this.#run(`ETCDCTL_ENDPOINTS=${this.#members[0]!.endpoint} kontikictl snapshot save before.db`);
-    this.#run(INSTALL);
+    // npm does not replace the commands of another package.
+    if (packages !== this.#packages) this.#run(`npm uninstall --global ${this.#packages}`);
+    this.#run(`npm install --global ${packages}`);
+    this.#packages = packages;
     const acknowledged: string[] = [];
     let isDone = false;
     const writing = (async () => {
-      for (let i = 0; !isDone; i++) if (await this.#put(i)) acknowledged.push(`written/${i}`);
+      while (!isDone) {
+        const i = this.#nextKey++;
+        if (await this.#put(i)) acknowledged.push(`written/${i}`);
+      }
     })();
     try {
       for (const member of this.#members) {

@@ -1,6 +1,6 @@
 /**
- * `npm run tool -- release:rehearse`: makes two releases of the last commit, in a clone and to a registry on loopback, with
- * `npm run tool -- release:version` and the commands of the release workflow. Its job `test` is left out, which is `npm test`.
+ * `npm run tool -- release:rehearse`: follows docs/internals/releases.md for the last commit, in a clone and with a registry
+ * on loopback. The job `test` of the release workflow is left out.
  */
 import assert from 'node:assert/strict';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -11,9 +11,10 @@ import { run, writeExamples } from '../examples.js';
 import { inEmptyProject } from '../installation.js';
 import { checkSession } from '../matrix/checks.js';
 import { readQuickStart } from '../quick-start.js';
-import { LoopbackRegistry } from '../registry.js';
+import { LoopbackRegistry, OTHER_SCOPE, REPOSITORY } from '../registry.js';
 import { releaseExecutables } from './executables.js';
 import { InstalledCluster } from './installed-cluster.js';
+import { checkOtherScope } from './other-scope.js';
 import { shell, WorkflowRun } from './workflow.js';
 
 const TSX = join(repositoryRoot, 'node_modules', '.bin', 'tsx');
@@ -33,18 +34,32 @@ const developer = Object.fromEntries(
 
 const registry = await LoopbackRegistry.start();
 const user = registry.environment();
-const secrets = { NPM_TOKEN: registry.token };
+const owner = registry.environment({ isLoggedIn: true });
 let cluster: InstalledCluster | undefined;
 try {
   shell(`git clone --quiet --no-tags '${repositoryRoot}' '${clone}' && mkdir '${prefix}'`, folder, developer);
+  shell(
+    `git remote set-url origin ${REPOSITORY.GITHUB_SERVER_URL}/${REPOSITORY.GITHUB_REPOSITORY}.git`,
+    clone,
+    developer,
+  );
+
+  // This comes first, so that a reference to one of the usual names cannot be resolved.
+  shell(`npm pkg set publishScope=${OTHER_SCOPE}`, clone, developer);
+  assert.deepEqual(publishAsOwner(), names.map((name) => name.replace(/^(@kontiki\/)?/, `${OTHER_SCOPE}/`)).sort());
+  await checkOtherScope(user);
+  console.log(`${names.length} packages are published as ${OTHER_SCOPE}/NAME, and work as their READMEs say`);
+  shell(`npm pkg delete publishScope && ${GIT} commit --quiet --all --allow-empty --message names`, clone, developer);
+
   const first = tagAndPack();
   assert.throws(() => first.run.job('publish', { env: registry.environment() }), /cannot create/);
-  console.log('without a token, nothing is published');
-  assert.deepEqual(publish(first.run).sort(), [...names].sort());
-  console.log(`${first.version}: ${names.length} packages are published for the first time`);
-  assert.match(publish(first.run).join(), /^nothing/);
-  console.log('the job can be run again');
-  cluster = await InstalledCluster.start(prefix, user);
+  console.log('the workflow creates no package');
+  assert.deepEqual(publishAsOwner(), [...names].sort());
+  assert.match(first.run.job('publish', { env: registry.environment() }), /^published: nothing/m);
+  console.log(`${first.version}: the owner publishes ${names.length} packages, and then the workflow passes`);
+  cluster = await InstalledCluster.start(prefix, user, `${OTHER_SCOPE}/kontiki ${OTHER_SCOPE}/kontikictl`);
+  const kept = await cluster.upgrade('kontiki kontikictl');
+  console.log(`three members change from ${OTHER_SCOPE}/kontiki to kontiki, and keep ${kept} writes`);
   assert.deepEqual(await cluster.versions(), Array(3).fill(first.version));
 
   writeFileSync(join(clone, '.changeset', 'rehearsal.md'), CHANGESET);
@@ -54,7 +69,9 @@ try {
     developer,
   );
   const second = tagAndPack();
-  console.log(`${second.version}: ${publish(second.run).length} packages have a new version`);
+  // Verdaccio has no trusted publishers, so a login takes their place.
+  const updated = publishedNames(second.run.job('publish', { env: registry.environment({ isLoggedIn: true }) }));
+  console.log(`${second.version}: ${updated.length} packages have a new version`);
   releaseExecutables(second.run, { version: second.version, folder: join(folder, 'github'), env: developer });
   console.log('the archive passes the smoke test, and is released with the Debian package and their checksums');
   await runExamples();
@@ -76,9 +93,14 @@ function tagAndPack(): { readonly version: string; readonly run: WorkflowRun } {
   return { version, run };
 }
 
-/** Verdaccio has no trusted publishers, so every release needs the token. @returns what the job says it has published */
-function publish(run: WorkflowRun): string[] {
-  return /^published: (.*)/m.exec(run.job('publish', { env: registry.environment(), secrets }))![1]!.split(', ');
+/** Runs the commands of a first release. @returns the names that are published */
+function publishAsOwner(): readonly string[] {
+  shell('npm run pack -- --for-registry', clone, { ...developer, GITHUB_REPOSITORY: '', CI_PROJECT_URL: '' });
+  return publishedNames(shell('node tools/build/src/publish.mjs', clone, owner));
+}
+
+function publishedNames(output: string): readonly string[] {
+  return /^published: (.*)/m.exec(output)![1]!.split(', ').sort();
 }
 
 /** Each in an empty project, with the commands of its README. */
@@ -88,6 +110,8 @@ async function runExamples(): Promise<void> {
     for (const example of examples) {
       await inEmptyProject(user, async (project) => {
         project.install(...example.installs);
+        const readme = join(project.folder, 'node_modules', example.installs[0]!, 'README.md');
+        assert.doesNotMatch(readFileSync(readme, 'utf8'), /registry yet|\.tgz/);
         await writeExamples(project.folder, [example], server.clientUrl);
         assert.equal(await run(TSX, [`${example.name}.ts`], join(project.folder, 'commonjs')), example.output);
       });

@@ -20,7 +20,6 @@ export const ARCHITECTURE: string = process.arch === 'x64' ? 'amd64' : process.a
 export interface JobOptions {
   /** That of the machine. */
   readonly env: NodeJS.ProcessEnv;
-  readonly secrets?: Readonly<Record<string, string>>;
 }
 
 /** Runs a command with bash. @returns what it prints @throws Error with that if it fails */
@@ -45,19 +44,15 @@ export class WorkflowRun {
   }
 
   /** Runs a job in an empty folder. @returns what its commands print @throws Error with that if one fails */
-  job(name: JobName, { env: machine, secrets = {} }: JobOptions): string {
+  job(name: JobName, { env: machine }: JobOptions): string {
     const workflow = readFileSync(join(this.#repository, '.github', 'workflows', 'release.yml'), 'utf8');
     const { jobs } = parse(workflow.replace(/\$\{\{ matrix\.arch \}\}/g, ARCHITECTURE));
     const workspace = mkdtempSync(join(this.#folder, `${name}-`));
     const env = { ...machine, ...REPOSITORY, CI: 'true', GITHUB_REF_NAME: this.#tag };
     let printed = '';
     for (const step of jobs[name].steps as readonly Step[]) {
-      const variables = Object.entries(step.env ?? {}).map(([variable, value]) => [
-        variable,
-        value.replace(/\$\{\{ secrets\.(\w+) \}\}/g, (_, secret) => secrets[secret] ?? ''),
-      ]);
       if (step.run === undefined) this.#imitate(step, workspace, env);
-      else printed += shell(step.run, workspace, { ...env, ...Object.fromEntries(variables) });
+      else printed += shell(step.run, workspace, { ...env, ...step.env });
     }
     return printed;
   }
