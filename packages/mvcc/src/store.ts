@@ -51,7 +51,7 @@ const NO_CHECK: TxnCheck = {};
 /**
  * A multi-version key-value store: every write creates a revision, which can be read until it is compacted.
  *
- * Most programs read with {@link range}, {@link rangeInSlices} and {@link read}. Reads and writes are synchronous,
+ * Most programs read with {@link MvccStore.range}, {@link rangeInSlices} and {@link read}. Reads and writes are synchronous,
  * unless they return a promise. A method that throws has changed nothing. An empty store has revision 1.
  */
 export class MvccStore implements AsyncClosable {
@@ -163,7 +163,7 @@ export class MvccStore implements AsyncClosable {
   }
 
   /**
-   * Like {@link range}, but yields to the event loop every few milliseconds. The result is the state as of the call, even if the store is
+   * Like {@link MvccStore.range}, but yields to the event loop every few milliseconds. The result is the state as of the call, even if the store is
    * compacted meanwhile. Rejects with the signal's reason.
    */
   rangeInSlices(range: KeyRange, options: RangeOptions = NO_OPTIONS, signal?: AbortSignal): Promise<RangeResult> {
@@ -195,7 +195,7 @@ export class MvccStore implements AsyncClosable {
     return this.#transact(runTxn, txn, check);
   }
 
-  /** Like {@link txn}, but the ranges and previous values of the result are not read: see {@link planned}. */
+  /** Like {@link MvccStore.txn}, but the ranges and previous values of the result are not read: see {@link planned}. */
   plannedTxn(txn: Txn, check: TxnCheck = NO_CHECK): PlannedTxnResult {
     return this.#transact(planTxn, txn, check);
   }

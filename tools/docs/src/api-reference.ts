@@ -42,6 +42,8 @@ async function buildReference(name: string, { base, site }: ReferenceOptions): P
     readme: join(folder, 'README.md'),
     projectDocuments: existsSync(docs) ? readdirSync(docs).map((file) => asPattern(join(docs, file))) : [],
     navigationLinks: { Documentation: base },
+    // Links are checked everywhere. Only the client comments every member and exports every type that it mentions.
+    validation: { notDocumented: name === 'client', notExported: name === 'client' },
   });
   // Only what the entry points import is compiled.
   app.options.setCompilerOptions([...specifiers.keys()], app.options.getCompilerOptions(app.logger), undefined);

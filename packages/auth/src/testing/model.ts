@@ -20,7 +20,7 @@ interface Right {
 }
 
 /**
- * The reference model of {@link AuthState}: lists that are searched completely, and a small set of keys that are checked one by one.
+ * The reference model of `AuthState`: lists that are searched completely, and a small set of keys that are checked one by one.
  */
 export class NaiveAuth {
   /** All possible keys. */

@@ -80,7 +80,7 @@ export function checkSizes(options: FileBackendOptions): void {
 /**
  * The {@link Backend} on files: versions of keys in segments, and the rows of tables in memory and in the last segment.
  *
- * Changes are collected in a {@link PendingCommit}, and written as one by the {@link CommitWriter}. The {@link SegmentGarbageCollector}
+ * Changes are collected in a `PendingCommit`, and written as one by the `CommitWriter`. The `SegmentGarbageCollector`
  * rewrites segments with many dropped versions.
  *
  * Invariants: one commit is written at a time, and contains whole synchronous pieces of work; a segment that is not the last one is durable

@@ -34,7 +34,7 @@ const SNAPSHOT = 3;
 const COMPACTED = 5;
 
 /**
- * Stable storage for the log of a {@link RaftDriver}, in files of `@kontiki/wal`. An interrupted write at its end is cut off when
+ * Stable storage for the log of a `RaftDriver`, in files of `@kontiki/wal`. An interrupted write at its end is cut off when
  * it is opened; concurrent batches share one sync.
  */
 export class FileLog implements LogWriter {

@@ -1,6 +1,6 @@
 /**
  * Test tools for programs built on Raft: members in memory, a network with faults, invariants to check after every step,
- * and test suites for implementations of {@link LogWriter} and {@link Transport}.
+ * and test suites for implementations of `LogWriter` and `Transport`.
  *
  * @packageDocumentation
  */
