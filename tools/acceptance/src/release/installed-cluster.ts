@@ -44,7 +44,7 @@ export class InstalledCluster {
   /** Replaces the files under the running members and restarts one after the other. @returns the writes meanwhile */
   async upgrade(packages: string = this.#packages): Promise<number> {
     this.#run('kontikictl put before upgrade');
-    this.#run(`ETCDCTL_ENDPOINTS=${this.#members[0]!.endpoint} kontikictl snapshot save before.db`);
+    this.#run(`ETCDCTL_ENDPOINTS=${this.#members[0]!.endpoint} kontikictl snapshot save before-${this.#nextKey}.db`);
     // npm does not replace the commands of another package.
     if (packages !== this.#packages) this.#run(`npm uninstall --global ${this.#packages}`);
     this.#run(`npm install --global ${packages}`);
