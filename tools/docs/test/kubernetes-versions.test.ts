@@ -8,7 +8,7 @@ const FIRST_THAT_WAITS = 34;
 
 it('the manual describes rolling updates for every Kubernetes version that the chart accepts', () => {
   const oldest = Number(/^kubeVersion: ">=1\.(\d+)\./m.exec(read('deploy/helm/kontiki/Chart.yaml'))![1]);
-  const section = /^### Rolling updates$(.*?)^##/ms.exec(read('docs/guides/deploy.md'))![1]!;
+  const section = /^## Rolling updates$(.*?)^##/ms.exec(read('docs/guides/helm.md'))![1]!;
   const rows = [...section.matchAll(/^\| 1\.(\d+) (?:to 1\.(\d+)|and later) \|(.*)/gm)];
   for (let minor = oldest; minor <= Math.max(oldest, FIRST_THAT_WAITS); minor++) {
     const statements = rows

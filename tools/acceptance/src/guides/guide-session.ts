@@ -1,5 +1,5 @@
 import { type ChildProcessByStdio, spawn } from 'node:child_process';
-import { closeSync, existsSync, openSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { closeSync, existsSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
@@ -136,11 +136,10 @@ export class GuideSession {
     return new Error(`${this.#guide}:${line}: ${problem}\n  ${command}\noutput:\n${output}${this.#lastLogLines()}`);
   }
 
-  /** The last line of each log in the working directory: it has the reason if a server does not start. */
+  /** The last line of each log: it has the reason if a server does not start. */
   #lastLogLines(): string {
-    const { directory } = this.#sandbox;
-    const logs = readdirSync(directory).filter((name) => name.endsWith('.log'));
-    const lastOf = (name: string): string => readFileSync(join(directory, name), 'utf8').trimEnd().split('\n').at(-1)!;
+    const logs = this.#sandbox.logs();
+    const lastOf = (name: string): string => readFileSync(name, 'utf8').trimEnd().split('\n').at(-1)!;
     return this.#sandbox.delocalize(logs.map((name) => `\n${name}:\n  ${lastOf(name)}`).join(''));
   }
 

@@ -23,7 +23,7 @@ const RULES: readonly Rule[] = [
     problem: 'deletes keys, or writes another than "greeting"',
   },
   {
-    pattern: /\bkill -9\b|\brm -r|\bdd of=/,
+    pattern: /\bkill (?:-9|--signal KILL)\b|\brm -r|\bdd of=/,
     where: 'procedures',
     problem: 'causes a fault; put it into a trial',
   },

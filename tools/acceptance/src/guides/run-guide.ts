@@ -14,12 +14,12 @@ interface Text {
 }
 
 export interface GuideOptions extends SessionOptions {
-  /** Changes the text first, to follow a variant that the guide describes in words. */
-  readonly edit?: (markdown: string) => string;
+  /** Changes the text of each page first, to follow a variant that the guide describes in words. */
+  readonly edit?: (markdown: string, name: string) => string;
 }
 
-/** `<!-- continues ../five-minutes.md#start -->`: that section is followed first. */
-const CONTINUES = /^<!-- continues (\S+\.md)#(\S+) -->$/m;
+/** `<!-- continues ../five-minutes.md#start -->`: that section is followed at this place. */
+const CONTINUES = /^<!-- continues (\S+\.md)#(\S+) -->$/gm;
 
 /**
  * Follows a guide: runs its `sh` blocks in one bash session and compares their output with its `text` blocks.
@@ -27,12 +27,7 @@ const CONTINUES = /^<!-- continues (\S+\.md)#(\S+) -->$/m;
  * @throws Error with the line of the guide, the command and the output, at the first command that fails or prints something else
  */
 export async function runGuide(file: string, options: GuideOptions = {}): Promise<void> {
-  const { edit = (markdown) => markdown } = options;
-  await follow(
-    readTexts(file).map(({ name, markdown }) => ({ name, markdown: edit(markdown) })),
-    parseGuide,
-    options,
-  );
+  await follow(readTexts(file, options.edit), parseGuide, options);
 }
 
 /**
@@ -51,13 +46,15 @@ async function follow(
   parse: (markdown: string) => readonly Step[],
   options: SessionOptions,
 ): Promise<void> {
+  for (const { name } of texts) {
+    const hasCommands = texts.some((text) => text.name === name && parse(text.markdown).length > 0);
+    if (!hasCommands) throw new Error(`${name} has no commands`);
+  }
   const sandbox = await Sandbox.create(texts.map(({ markdown }) => markdown).join('\n'), findPrograms());
   const session = new GuideSession(sandbox, options);
   try {
     for (const { name, markdown } of texts) {
-      const steps = parse(markdown);
-      if (steps.length === 0) throw new Error(`${name} has no commands`);
-      for (const step of steps) await session.run(step, name);
+      for (const step of parse(markdown)) await session.run(step, name);
     }
   } finally {
     await session.end();
@@ -65,11 +62,21 @@ async function follow(
   }
 }
 
-/** The guide and, before it, the section that it continues. */
-function readTexts(file: string): readonly Text[] {
-  const own: Text = { name: basename(file), markdown: readFileSync(file, 'utf8') };
-  const [, continued, section] = CONTINUES.exec(own.markdown) ?? [];
-  if (continued === undefined) return [own];
-  const other = readFileSync(join(dirname(file), continued), 'utf8');
-  return [{ name: continued, markdown: sectionOf(other, section!) }, own];
+/** The parts of a guide and the sections that it continues, in order. Each keeps its line numbers. */
+export function readTexts(file: string, edit: GuideOptions['edit'] = (markdown) => markdown): readonly Text[] {
+  const name = basename(file);
+  const own = edit(readFileSync(file, 'utf8'), name);
+  const part = (start: number, end?: number): Text => ({
+    name,
+    markdown: own.slice(0, start).replace(/.+/g, '') + own.slice(start, end),
+  });
+  const marks = [...own.matchAll(CONTINUES)];
+  return [
+    part(0, marks[0]?.index),
+    ...marks.flatMap(({ 1: page = '', 2: anchor = '', index }, i) => {
+      const markdown = sectionOf(edit(readFileSync(join(dirname(file), page), 'utf8'), page), anchor);
+      if (parseGuide(markdown).length === 0) throw new Error(`${page}#${anchor} has no commands`);
+      return [{ name: page, markdown }, part(index, marks[i + 1]?.index)];
+    }),
+  ];
 }

@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { freePorts, repositoryRoot } from '@kontiki-tools/harness';
@@ -6,8 +6,8 @@ import { machinesOf, prepareMachines } from './machines.js';
 import type { Programs } from './programs.js';
 
 /** Folders of a usual machine, which the sandbox has too. */
-const FOLDERS = ['etc/default', 'mnt', 'opt', 'srv', 'tmp', 'var/backups', 'var/lib', 'var/log'];
-const ABSOLUTE_PATH = /(?<![\w/.})~-])\/(?=(?:etc|mnt|opt|srv|tmp|var)\/)/g;
+const FOLDERS = ['etc/default', 'mnt', 'opt', 'srv', 'tmp', 'var/backups', 'var/lib', 'var/log', 'var/tmp'];
+const ABSOLUTE_PATH = /(?<![\w/.})~-])\/(?=(?:etc|mnt|opt|srv|tmp|usr\/share\/kontiki|var)\/)/g;
 
 /** Ports behind a loopback address, and etcd's usual ones wherever they are: 2379, 2380, 12380, 22379 … */
 const PORT = /(?<=(?:127\.0\.0\.1|localhost|0\.0\.0\.0|\[::1\]):)\d+|\b\d?23(?:79|80)\b/g;
@@ -43,6 +43,9 @@ export class Sandbox {
     }
     symlinkSync(bin, join(this.directory, 'bin'));
     for (const name of ['ops', 'deploy']) symlinkSync(join(repositoryRoot, name), join(this.directory, name));
+    const manual = join(root, 'usr/share/kontiki/manual');
+    mkdirSync(manual, { recursive: true });
+    symlinkSync(join(repositoryRoot, 'ops'), join(manual, 'ops'));
     // As on a terminal.
     writeFileSync(join(this.directory, '.curlrc'), 'no-progress-meter\n');
     for (const [name, command] of programs) {
@@ -73,6 +76,14 @@ export class Sandbox {
   delocalize(output: string): string {
     const printedOf = new Map([...this.#portOf].map(([printed, free]) => [free, printed]));
     return replaceNumbers(output, printedOf).replaceAll(this.#root, '');
+  }
+
+  /** The logs in the working directory, and those of the services on every machine. */
+  logs(): readonly string[] {
+    const roots = [this.#root, ...this.machines.map((address) => join(this.#root, 'machines', address))];
+    return [this.directory, ...roots.map((root) => join(root, 'var/log'))]
+      .flatMap((folder) => readdirSync(folder).map((name) => join(folder, name)))
+      .filter((file) => file.endsWith('.log'));
   }
 
   remove(): void {

@@ -1,4 +1,4 @@
-# Functions that check the alerts and the data of the cluster of docs/guides/tls.md.
+# Functions that check the alerts and the data of the cluster of docs/guides/set-up-a-cluster.md.
 
 eventually() { # COMMAND...
   local end=$((SECONDS + 120))

@@ -12,8 +12,10 @@ function commandsOf(link: string): readonly string[] {
 
 const [configure, issueCertificate, startPrometheus] = commandsOf('monitoring.md#set-up');
 
+const FUNCTIONS = readFileSync(new URL('alert-checks.sh', import.meta.url), 'utf8');
+
 /** The alerts fire without their waiting times, which `rules.test.yml` covers. */
-const WATCH = `${readFileSync(new URL('alert-checks.sh', import.meta.url), 'utf8')}
+const WATCH = `${FUNCTIONS}
 ${configure}
 ${issueCertificate}
 sed -i '/^ *for: /d; s/scrape_interval: 5s/scrape_interval: 2s/; s/: 5s/: 1s/' /etc/prometheus-kontiki/*.yml
@@ -21,7 +23,7 @@ ${startPrometheus}
 prometheus_pid=$!`;
 
 /** Certificates are backdated by a day, so this one is near the end of its lifetime. */
-const EXPIRE_SOON = 'kontikictl cert renew m1 --valid-for 1h; scp cluster/m1/member.crt 10.0.0.1:m1';
+const EXPIRE_SOON = 'kontikictl cert renew m1 --valid-for 1h; copy m1';
 
 /** For each guide, the commands that run before a piece of its text. */
 const BEFORE: Readonly<Record<string, Readonly<Record<string, string>>>> = {
@@ -41,10 +43,13 @@ const BEFORE: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     // Before the guide writes this key again.
     'The cluster [completes the rebuild]': 'all_have greeting hello; ends KontikiCorrupt',
   },
+  'back-up-and-restore.md': { '### Resume the backup': `${FUNCTIONS}\nall_have app/colour blue` },
   'tls.md': {
-    '## Give a client a certificate': `${WATCH}\n${EXPIRE_SOON}`,
-    '## Renew certificates': `fires KontikiCertificateExpiresSoon
-ssh 10.0.0.2 'echo an interrupted copy > m2/member.crt'
+    '## Renew certificates': `${WATCH}
+sed -i '/^case/a client/scraper) scp "$@" root@localhost:/etc/prometheus-kontiki ;;' copy-certificates
+${EXPIRE_SOON}
+fires KontikiCertificateExpiresSoon
+on m2 'echo an interrupted copy > m2/member.crt'
 fires KontikiCertificateFilesInvalid`,
     '## Replace the CA': `ends 'KontikiCertificate.*'
 
@@ -58,10 +63,10 @@ kill -9 $prometheus_pid`,
   },
 };
 
-/** @returns an edit for this guide, which leaves the section that it continues as it is */
-export function withAlertChecks(guide: string): (markdown: string) => string {
-  return (markdown) =>
-    Object.entries(markdown.startsWith('# ') ? (BEFORE[guide] ?? {}) : {}).reduce(
+/** @returns an edit for this guide, which leaves the sections that it continues as they are */
+export function withAlertChecks(guide: string): (markdown: string, name: string) => string {
+  return (markdown, name) =>
+    Object.entries(name === guide ? (BEFORE[guide] ?? {}) : {}).reduce(
       (text, [mark, commands]) => insertBefore(text, mark, `\`\`\`sh\n${commands}\n\`\`\`\n\n`),
       markdown,
     );

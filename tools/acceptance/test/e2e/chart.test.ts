@@ -205,7 +205,7 @@ describe.skipIf(!hasHelm)('the chart', () => {
   });
 
   it('renders the example of the guide', () => {
-    const guide = readFileSync(join(repositoryRoot, 'docs', 'guides', 'deploy.md'), 'utf8');
+    const guide = readFileSync(join(repositoryRoot, 'docs', 'guides', 'helm.md'), 'utf8');
     const [, values] = /cat > values.yml << EOF\n(.*?)EOF/s.exec(guide)!;
     expect(find(renderChart(values), 'StatefulSet').spec.template.spec.containers[0].args).toContain(
       '--quota-backend-bytes=6442450944',

@@ -75,12 +75,12 @@ it.skipIf(process.platform !== 'linux' || process.getuid?.() !== 0)(
   () => {
     const cwd = mkdtempSync(join(tmpdir(), 'kontiki-unit-'));
     onTestFinished(() => rmSync(cwd, { recursive: true }));
-    const page = readFileSync(join(repositoryRoot, 'docs', 'reference', 'service.md'), 'utf8')
+    const page = readFileSync(join(repositoryRoot, 'docs', 'guides', 'set-up-a-cluster.md'), 'utf8')
       .replaceAll('/etc/', `${cwd}/etc/`)
-      .replace(/(?<=--(?:owner|group) )kontiki/g, '65534');
+      .replaceAll('chown -R kontiki:', 'chown -R 65534:65534');
     const script = [
       'chmod 755 . && mkdir -m 755 etc && umask 077',
-      'mkdir backup && touch backup/ca.crt backup/client.crt backup/client.key',
+      'mkdir -p cluster/backup && (cd cluster/backup && touch ca.crt client.crt client.key)',
       ...(page.match(/^ *install .*\/etc\/kontiki.*/gm) ?? []),
     ];
     execFileSync('sh', ['-ec', script.join('\n')], { cwd });

@@ -60,12 +60,13 @@ it('a wrong command is reported with its line, itself and the output', async () 
   );
 });
 
-it('a section of another guide can come first', async () => {
+it('a section of another guide is followed where the guide names it', async () => {
   writeFileSync(
     join(folder, 'other.md'),
-    '# Other\n```sh\nfalse\n```\n## Its start\n```sh\nx=1\n```\n## Its end\n```sh\nfalse\n```\n',
+    '# Other\n```sh\nfalse\n```\n## Its start\n```sh\nx=1$x\n```\n## Its end\n```sh\nfalse\n```\n',
   );
-  await run(['<!-- continues other.md#its-start -->', '```sh', 'echo $x', '```', '```text', '1', '```']);
+  const other = '<!-- continues other.md#its-start -->';
+  await run([other, '```sh\nx=2$x\n```', other, '```sh\necho $x\n```', '```text\n121\n```']);
 });
 
 it('wrong output is reported with the line that is missing', async () => {

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { readRepositoryPages } from '@kontiki-tools/docs';
 import { repositoryRoot } from '@kontiki-tools/harness';
@@ -6,14 +6,16 @@ import { expect, it } from 'vitest';
 import { parseGuide } from '../../src/guides/guide.js';
 import { canCreateMachines, machinesOf } from '../../src/guides/machines.js';
 import { findPrograms, missingPrograms } from '../../src/guides/programs.js';
-import { runGuide, runSessions } from '../../src/guides/run-guide.js';
+import { readTexts, runGuide, runSessions } from '../../src/guides/run-guide.js';
 import { withAlertChecks } from './alert-checks.js';
-import { withRevocationChecks } from './leaked-credential-checks.js';
+import { insertBefore, withRevocationChecks } from './leaked-credential-checks.js';
 
 /** It only ends a guide that hangs: on a busy machine, a guide takes several times as long as usual. */
 const timeoutMs = 560_000;
-/** Its commands need Kubernetes. The `chart-…` scenarios of tools/compat cover them. */
-const WITHOUT_COMMANDS = 'recover-with-helm.md';
+/** Their commands need Kubernetes or Docker. The `chart-…` scenarios of tools/compat and image.test.ts cover them. */
+const WITHOUT_COMMANDS = ['recover-with-helm.md', 'deploy.md'];
+/** It is run as the beginning of another guide, which saves starting a cluster. */
+const SET_UP = 'set-up-a-cluster.md';
 
 /** Pages with terminal sessions, which use the server that the first one starts. */
 const SESSIONS = [
@@ -31,8 +33,16 @@ const programs = findPrograms();
 const canWatchAlerts = missingPrograms('prometheus promtool curl', programs).length === 0;
 const noMachines = canCreateMachines() ? [] : ['permission to create network namespaces'];
 
-for (const name of [...readdirSync(folder).filter((each) => each !== WITHOUT_COMMANDS), '../five-minutes.md']) {
-  const guide = readFileSync(join(folder, name), 'utf8');
+const guides = readdirSync(folder).filter((name) => ![...WITHOUT_COMMANDS, SET_UP].includes(name));
+const textOf = (name: string): string => readTexts(join(folder, name)).map(({ markdown }) => markdown).join('\n');
+
+it('the guides that have no test of their own have no untested commands', () => {
+  expect(textOf('operate-a-secure-cluster.md')).toContain(textOf(SET_UP));
+  expect(WITHOUT_COMMANDS.flatMap((name) => parseGuide(textOf(name)))).toEqual([]);
+});
+
+for (const name of [...guides, '../five-minutes.md']) {
+  const guide = textOf(name);
   const commands = parseGuide(guide).flatMap((step) => step.commands);
   const missing = [
     ...missingPrograms(commands.join('\n'), programs),
@@ -46,18 +56,12 @@ for (const name of [...readdirSync(folder).filter((each) => each !== WITHOUT_COM
 }
 
 /** What the guide says in words: etcd takes the same file, and is restarted when its CA file has changed. */
-function withEtcd(guide: string): string {
-  const restart = `restart() { for i in 1 2 3; do
-  stop $i; start $i
-  until ETCDCTL_ENDPOINTS=https$(echo ://10.0.0.$i:2379) etcdctl endpoint health; do sleep 0.2; done
-done; }`;
-  return guide
-    .replace('nohup kontikid', 'nohup etcd')
-    .replace('copy() {', () => `${restart}\ncopy() {`)
-    .replace(/replace-ca (?:start|finish).*\ncopy$/gm, '$&; restart');
+function withEtcd(markdown: string, name: string): string {
+  if (name === SET_UP) return insertBefore(markdown, 'kontikictl cluster init', 'cp ~/bin/etcd ~/bin/kontikid\n');
+  return markdown.replace(/(replace-ca (?:start|finish).*\n)copy /g, '$1restart ');
 }
 
-it.skipIf([...missingPrograms('etcd etcdctl', programs), ...noMachines].length > 0)(
+it.skipIf([...missingPrograms('etcd age-keygen', programs), ...noMachines].length > 0)(
   'tls.md with etcd as the server',
   () => runGuide(join(folder, 'tls.md'), { timeoutMs, edit: withEtcd }),
 );

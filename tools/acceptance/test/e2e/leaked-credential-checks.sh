@@ -19,7 +19,7 @@ background() { # OUTPUT_FILE COMMAND...
 }
 
 # Runs on m2's machine, because peer ports admit its certificate only from there.
-on_m2() { ssh 10.0.0.2 "cd '$PWD' && exec ${*@Q}"; }
+on_m2() { ssh 10.0.0.2 "cd /proc/$$/cwd && exec ${*@Q}"; }
 
 request() { # CERTIFICATE MEMBER:PORT/PATH CURL_ARGUMENTS...
   local target=10.0.0.$2

@@ -49,8 +49,9 @@ done
 `;
 
 /** Adds checks to leaked-credential.md, and JWTs to the cluster that it continues. */
-export function withRevocationChecks(markdown: string): string {
-  if (!markdown.startsWith('# A credential')) return insertBefore(markdown, 'start 1; start 2', WITH_JWT);
+export function withRevocationChecks(markdown: string, name: string): string {
+  if (name === 'set-up-a-cluster.md') return insertBefore(markdown, 'for m in m1 m2 m3; do prepare', WITH_JWT);
+  if (name !== 'leaked-credential.md') return markdown;
   return Object.entries(BEFORE).reduce(
     (text, [heading, commands]) => insertBefore(text, `## ${heading}\n`, `\`\`\`sh\n${commands}\n\`\`\`\n\n`),
     // The watches are still connected with a certificate that has no name. This is what `finish` advises for them.

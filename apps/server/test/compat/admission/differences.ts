@@ -1,4 +1,4 @@
-/** Where Kontiki answers differently from etcd. The reasons are in docs/reference/tls.md, "Differences from etcd". */
+/** Where Kontiki answers differently from etcd. The reasons are in docs/reference/certificates.md, "Differences from etcd". */
 import { NO_CONNECTION, SERVED } from './caller.js';
 import { has, type Setup } from './setups.js';
 import type { Question } from './survey.js';

@@ -39,7 +39,7 @@ export interface Context {
   step(name: string, action: () => Promise<unknown>): Promise<void>;
 }
 
-/** Takes the steps of docs/guides/deploy.md with Helm and kubectl, while an application writes. */
+/** Takes the steps of docs/guides/helm.md with Helm and kubectl, while an application writes. */
 export async function exerciseChart({ plane, kubelet, workspace, step }: Context): Promise<void> {
   const values = workspace.write('values.json', JSON.stringify(VALUES));
   const kubectl = (...args: readonly string[]): Promise<string> => plane.kubectl(`--namespace=${NAMESPACE}`, ...args);

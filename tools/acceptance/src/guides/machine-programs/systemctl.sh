@@ -1,0 +1,72 @@
+# systemctl VERB [FLAG...] UNIT: runs an installed unit with its command, directories, environment and type.
+# Users, sandboxing, automatic restarts and the schedules of timers are not simulated.
+name=${!#}
+unit=$MACHINE/units/$name
+[[ $name = *.timer ]] || unit+=.service
+[ -e "$unit" ] || fail "Unit $name not found."
+log=$MACHINE/var/log/$name.log
+state=$MACHINE/$name
+
+setting() { sed -n "s/^$1=//p" "$unit" | tr -d '"' | sed -E "s#/(etc|var)/#$MACHINE&#g"; }
+
+is_running() { [ -e "$state.pid" ] && grep -qs '^State:\s[^Z]' "/proc/$(< "$state.pid")/status"; }
+
+job_failed() { fail "Job for $name failed: $(tail -n 20 "$log")"; }
+
+listen_for_notifications() {
+  : > "$state.notified"
+  [ ! -S "$MACHINE/notify" ] || return 0
+  perl -MSocket -e '$| = 1; socket(S, AF_UNIX, SOCK_DGRAM, 0) && bind(S, pack_sockaddr_un($ARGV[0])) or die $!;
+    print "$_\n" while defined recv(S, $_, 4096, 0)' "$MACHINE/notify" < /dev/null >> "$state.notified" 2>> "$log" &
+  until [ -S "$MACHINE/notify" ]; do
+    kill -0 $! || job_failed
+    sleep 0.01
+  done
+}
+
+launch() {
+  if [[ $name = *.timer ]] || is_running; then return; fi
+  local user file variables
+  user=$(setting User)
+  file=$(setting EnvironmentFile)
+  mapfile -t variables < <(setting Environment; grep -s '^\w*=' "${file#-}")
+  if [ "$(setting Type)" = notify ]; then
+    listen_for_notifications
+    variables+=("NOTIFY_SOCKET=$MACHINE/notify")
+  fi
+  mkdir -p "$MACHINE/var/lib/$(setting StateDirectory)"
+  cd "$(setting WorkingDirectory)"
+  env -i PATH="$PATH" HOME="$MACHINE/var/lib/$user" MACHINE="$MACHINE" SERVICE_USER="$user" "${variables[@]}" \
+    sh -fc "exec $(setting ExecStart)" < /dev/null >> "$log" 2>&1 &
+  echo $! > "$state.pid"
+}
+
+start() {
+  launch
+  case $(setting Type) in
+    oneshot) wait $! || job_failed ;;
+    notify)
+      until grep -q READY=1 "$state.notified"; do
+        is_running || job_failed
+        sleep 0.1
+      done
+      ;;
+  esac
+}
+
+stop() {
+  if is_running; then kill "$(< "$state.pid")" || ! is_running; fi
+  while is_running; do sleep 0.05; done
+  rm -f "$state.pid"
+}
+
+[ "$1" != enable ] || [ -n "$(setting WantedBy)" ] || fail "$name cannot be enabled"
+case ${*:1:$#-1} in
+  start | 'enable --now') start ;;
+  'start --no-block' | 'enable --now --no-block') launch ;;
+  stop | 'disable --now') stop ;;
+  restart) stop; start ;;
+  try-restart) if is_running; then stop; start; fi ;;
+  'kill --signal KILL') kill -KILL "$(< "$state.pid")" ;;
+  *) fail "not supported: $*" ;;
+esac
