@@ -34,7 +34,10 @@ const canWatchAlerts = missingPrograms('prometheus promtool curl', programs).len
 const noMachines = canCreateMachines() ? [] : ['permission to create network namespaces'];
 
 const guides = readdirSync(folder).filter((name) => ![...WITHOUT_COMMANDS, SET_UP].includes(name));
-const textOf = (name: string): string => readTexts(join(folder, name)).map(({ markdown }) => markdown).join('\n');
+const textOf = (name: string): string =>
+  readTexts(join(folder, name))
+    .map(({ markdown }) => markdown)
+    .join('\n');
 
 it('the guides that have no test of their own have no untested commands', () => {
   expect(textOf('operate-a-secure-cluster.md')).toContain(textOf(SET_UP));
