@@ -61,12 +61,14 @@ for (const name of [...guides, '../five-minutes.md']) {
 /** What the guide says in words: etcd takes the same file, and is restarted when its CA file has changed. */
 function withEtcd(markdown: string, name: string): string {
   if (name === SET_UP) return insertBefore(markdown, 'kontikictl cluster init', 'cp ~/bin/etcd ~/bin/kontikid\n');
-  return markdown.replace(/(replace-ca (?:start|finish).*\n)copy /g, '$1restart ');
+  // The test with Kontiki covers the backup service.
+  return markdown
+    .replace(/^<!-- .*#start-the-backup -->$/m, '')
+    .replace(/(replace-ca (?:start|finish).*\n)copy /g, '$1restart ');
 }
 
-it.skipIf([...missingPrograms('etcd age-keygen', programs), ...noMachines].length > 0)(
-  'tls.md with etcd as the server',
-  () => runGuide(join(folder, 'tls.md'), { timeoutMs, edit: withEtcd }),
+it.skipIf([...missingPrograms('etcd', programs), ...noMachines].length > 0)('tls.md with etcd as the server', () =>
+  runGuide(join(folder, 'tls.md'), { timeoutMs, edit: withEtcd }),
 );
 
 it('every page with a terminal session is in the list', () => {
