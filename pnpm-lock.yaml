@@ -927,6 +927,10 @@ importers:
         version: 14.0.3
 
   tools/docs:
+    dependencies:
+      typedoc:
+        specifier: 0.28.20
+        version: 0.28.20(typescript@6.0.3)
     devDependencies:
       '@kontiki/client':
         specifier: workspace:*
@@ -934,9 +938,6 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
-      typedoc:
-        specifier: 0.28.20
-        version: 0.28.20(typescript@6.0.3)
       typescript:
         specifier: 'catalog:'
         version: 6.0.3
