@@ -17,8 +17,8 @@ interface Arguments {
 }
 
 const LIFETIMES = 3;
-/** Makes up for the pauses of team A's writers. */
-const RATE_MARGIN = 1.08;
+/** Team A's writers may be behind their schedule at the end. */
+const RATE_MARGIN = 1.04;
 
 export const years: Command = new Command('years')
   .description("three years of the manual's cluster, scaled down: two teams, backups, renewals, and a replaced member")

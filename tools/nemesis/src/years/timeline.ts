@@ -29,10 +29,10 @@ export class Timeline {
     console.log(`${(this.#elapsedMs / 1000).toFixed(0)} s  ${text}`);
   }
 
-  /** Repeats an action until the end. Runs never overlap, and those that were missed are not made up for. */
+  /** Repeats an action until the end. Runs never overlap, and late ones follow each other without a pause. */
   every(intervalMs: number, name: string, action: () => Promise<unknown>): void {
     const repeat = async (): Promise<void> => {
-      for (let dueMs = intervalMs; dueMs < this.durationMs; dueMs = Math.max(dueMs + intervalMs, this.#elapsedMs)) {
+      for (let dueMs = intervalMs; Math.max(dueMs, this.#elapsedMs) < this.durationMs; dueMs += intervalMs) {
         await this.#runAt(dueMs, name, action);
       }
     };
