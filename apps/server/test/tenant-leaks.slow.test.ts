@@ -127,3 +127,21 @@ it('a member refuses only the user who leaks watches, ends none, and does so onl
       memoryBytes: HOLDING_COSTS.lease,
     });
   }));
+
+it('more memory admits more watches of a refused user', () =>
+  SimulatedCluster.run(async (cluster) => {
+    const [machine] = await share(cluster, 1, '--memory-budget=128MiB');
+    const admitted = async (most: number): Promise<number> => {
+      const a = await connect(machine, 'a');
+      let count = 0;
+      while (count < most && !(await a.watch(1e6)).canceled) count++;
+      return count;
+    };
+    const before = await admitted(60);
+    expect(before).toBeLessThan(60);
+    await machine.stop();
+    machine.flags = [...machine.flags, '--memory-budget=256MiB'];
+    await machine.open();
+    await pause(cluster.time.clock, 5000);
+    expect(await admitted(before + 1)).toBe(before + 1);
+  }));

@@ -166,3 +166,22 @@ it('neither doctor nor cert check gives the all-clear while a key of the old CA 
   startMember();
   await expect.poll(async () => (await withFolder('cert check')).stdout).toMatch(/No problems found.\n$/);
 });
+
+it("doctor's remedy for a shared setting works through settings.yml", async () => {
+  const configure = async (line: string): Promise<void> => {
+    bench.write('c/settings.yml', `${bench.read('c/settings.yml')}${line}\n`);
+    expect(await withFolder('cluster configure')).toMatchObject({ code: 0 });
+    if (member.kill('SIGKILL')) await once(member, 'exit');
+    startMember();
+    await expect.poll(() => asAdmin(`put config kept ${PATIENCE}`)).toMatchObject({ code: 0 });
+  };
+  const advice = async (): Promise<string | undefined> => {
+    const { findings } = JSON.parse((await asAdmin(`doctor -w json ${PATIENCE}`)).stdout) as Diagnosis;
+    return findings.find(({ rule }) => rule === 'audit-log-growth')?.remedy[0]?.text;
+  };
+  await configure('audit-log: MEMBER.audit.log');
+  const text = await advice();
+  const [, setting] = /"(.*?)".*settings.yml instead, run `kontikictl cluster configure`/.exec(text ?? '') ?? [];
+  await configure(setting ?? expect.unreachable(text));
+  expect(await advice()).toBeUndefined();
+});
