@@ -36,11 +36,11 @@ export function acrossZones(roundTripMs: number, members: number): Load {
         .filter(({ endpoint }) => endpoint !== server.endpoint)
         .map(({ endpoint }) => new Client(endpoint));
       const requests = await requestsOf(server.client, followers[0]!, followers[1]!);
-      const { lock: _, event: __, ...concurrent } = requests;
+      const { lock, event, ...concurrent } = requests;
       const lanes = Object.values(concurrent).flatMap((request) =>
         Array.from({ length: WARM_UP_LANES }, () => request),
       );
-      await Promise.all(lanes.map((request) => medianMs(request, shape.warmUpSeconds)));
+      await Promise.all([...lanes, lock, event].map((request) => medianMs(request, shape.warmUpSeconds)));
       return {
         async run() {
           const figures: Record<string, number> = {};
