@@ -162,15 +162,18 @@ export class PeerHttpClient {
 
 class ResponseTooLargeError extends Error {}
 
-async function collect(response: IncomingMessage, maxBytes: number): Promise<Uint8Array> {
-  const chunks: Uint8Array[] = [];
-  let bytes = 0;
-  for await (const chunk of response as AsyncIterable<Uint8Array>) {
-    bytes += chunk.length;
-    if (bytes > maxBytes) throw new ResponseTooLargeError();
-    chunks.push(chunk);
-  }
-  return Buffer.concat(chunks);
+/** With listeners, because a forwarded lease renewal would spend more time in an async iterator than in its own work. */
+function collect(response: IncomingMessage, maxBytes: number): Promise<Uint8Array> {
+  return new Promise((resolve, reject) => {
+    const chunks: Uint8Array[] = [];
+    let bytes = 0;
+    response.on('data', (chunk: Uint8Array) => {
+      bytes += chunk.length;
+      if (bytes > maxBytes) reject(new ResponseTooLargeError());
+      else chunks.push(chunk);
+    });
+    response.on('end', () => resolve(Buffer.concat(chunks))).on('error', reject);
+  });
 }
 
 function targetOf(text: string, path: string): DialOptions {
