@@ -7,8 +7,9 @@ import { type Compared, stepsOf } from '../compare.js';
 import { workFigures } from '../figure.js';
 import { FinishedLoads } from '../finished-loads.js';
 import type { Load } from '../load.js';
+import { loads } from '../loads.js';
 import { estimateMinutes, loadsOf, MAX_SUITE_MINUTES, SUITES, type Suite } from '../suites.js';
-import { type Report, saveReport } from './report.js';
+import { type Report, reportText, saveReport } from './report.js';
 
 /** Every figure of Kontiki is about 1,000, and of etcd about 3,000. */
 function resultOf(load: Load): Compared {
@@ -57,6 +58,11 @@ it('the README gets at most eight rows of single figures, with wins and losses, 
     ...Array(6).fill('1,000 3,000 3.0 times better |'),
     ...Array(2).fill('1,000 3,000 3.0 times worse |'),
   ]);
+});
+
+it('each load can be reported alone', () => {
+  for (const load of loads)
+    expect(reportText({ ...reportOf(SUITES.large), compared: [resultOf(load)] })).toContain(load.title);
 });
 
 it('the page leads with network volumes', () => {

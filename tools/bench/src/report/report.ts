@@ -7,7 +7,7 @@ import type { LoadSettings } from '../load.js';
 import type { Machine } from '../machine.js';
 import { SUITES, type Suite } from '../suites.js';
 import { headline, withHeadline } from './headline.js';
-import { figureNamed, type Summary, summarize } from './summary.js';
+import { type Summary, summarize } from './summary.js';
 import { figure, limitsTable, markdown, ownTable, plain, type Table, workTable } from './table.js';
 
 /** The results of one call of the tool. */
@@ -99,11 +99,11 @@ function sectionsOf({ compared, limits }: Report): readonly Section[] {
   const working = summaries.filter(({ rows }) => rows[0]!.figures['perSecond'] !== undefined);
   const onVolumes = working.filter(({ load }) => load.setup?.volume !== undefined);
   const isLocal = (summary: Summary): boolean => !onVolumes.includes(summary);
-  const volumeTable = (names: readonly string[]): Table =>
-    workTable(onVolumes, onVolumes[0] ? names.map((name) => figureNamed(onVolumes[0]!.load, name)) : [], [
-      'p50Ms',
-      'p99Ms',
-    ]);
+  const known = [...workFigures, ...onVolumes.flatMap(({ load }) => load.figures ?? [])];
+  const volumeTable = (names: readonly string[]): Table => {
+    const figures = names.flatMap((name) => known.find((each) => each.name === name) ?? []);
+    return workTable(onVolumes, figures, ['p50Ms', 'p99Ms']);
+  };
   const sections: readonly Section[] = [
     {
       title: 'Network volumes',
