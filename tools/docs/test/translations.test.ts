@@ -4,7 +4,8 @@ import { readRepositoryPages } from '../src/repository-pages.js';
 
 const pages = readRepositoryPages(fileURLToPath(new URL('../../..', import.meta.url)));
 const translations = pages.flatMap(({ file, markdown }) => {
-  const original = pages.find((page) => page.file === file.replace(/^docs\/zh\//, 'docs/') && page.file !== file);
+  const source = file === 'docs/zh/README.md' ? 'README.md' : file.replace(/^docs\/zh\//, 'docs/');
+  const original = pages.find((page) => page.file === source && page.file !== file);
   return original === undefined ? [] : [{ file, markdown, original: original.markdown }];
 });
 
@@ -17,6 +18,6 @@ it.each(translations)('$file has the commands, output and pictures of its origin
 /** Code blocks without their comments, and the names of pictures. */
 function examplesOf(markdown: string): readonly string[] {
   return [...markdown.matchAll(/```\w+\n(.+?)```|!\[.*?\]\(.*?([^/)]+)\)/gs)].map(
-    ([, code, picture]) => picture ?? code!.replace(/^\s*\/\/.*\n/gm, '').replace(/\s*# .*$/gm, ''),
+    ([, code, picture]) => picture ?? code!.replace(/^\s*\/\/.*\n/gm, '').replace(/\s*(?:#| \/\/) .*$/gm, ''),
   );
 }
