@@ -162,7 +162,7 @@ export class PeerHttpClient {
 
 class ResponseTooLargeError extends Error {}
 
-/** With listeners, because a forwarded lease renewal would spend more time in an async iterator than in its own work. */
+/** Uses listeners, which cost less than an async iterator. Every forwarded lease renewal waits for this. */
 function collect(response: IncomingMessage, maxBytes: number): Promise<Uint8Array> {
   return new Promise((resolve, reject) => {
     const chunks: Uint8Array[] = [];
