@@ -3,7 +3,7 @@ import type { Finding } from '../finding.js';
 import { versionOf } from './text.js';
 
 const MAX_CLOCK_SKEW_MS = 1000;
-const RELEASES_WITH_ADVISORIES: readonly string[] = ['0.1.0', '0.2.0'];
+const RELEASES_WITH_ADVISORIES: readonly string[] = ['0.1.0', '0.2.0', '0.3.0'];
 
 /** Finds members that differ in version or time, or have a dangerous flag. */
 export function* checkSettings({ running, members }: Cluster): Iterable<Finding> {
@@ -24,7 +24,7 @@ export function* checkSettings({ running, members }: Cluster): Iterable<Finding>
     yield {
       rule: 'security-advisories',
       severity: 'advice',
-      summary: 'Members run a release with known vulnerabilities in authentication',
+      summary: 'Members run a release with known security or data safety problems',
       evidence: vulnerable.map(({ label, server }) => `${label}: ${versionOf(server)}`),
       remedy: [{ text: 'Check which advisories affect you, and upgrade' }],
       guide: 'SECURITY.md#advisories',
