@@ -6,6 +6,7 @@ import { type Program, type ProgramOptions, programOf, type ServerKind } from '.
 import type { Container } from './container.js';
 import { freePorts } from './free-ports.js';
 import { localEnvironment } from './local-environment.js';
+import { describeProcess } from './process-state.js';
 import { type ClientTls, RawClient } from './raw-client.js';
 import { poll } from './wait.js';
 
@@ -329,7 +330,8 @@ export class ServerProcess {
     };
     try {
       if (await poll(serves, { timeoutMs, intervalMs: PROBE_INTERVAL_MS })) return;
-      throw new Error(`${this.kind} did not serve in time (last: ${details}):\n${this.log()}`);
+      const state = describeProcess(child.pid!);
+      throw new Error(`${this.kind} did not serve in time:\n${this.log()}last response: ${details}\n${state}`);
     } finally {
       client.close();
     }
