@@ -11,6 +11,7 @@ const IMPORT = `import { configureHeap } from ${JSON.stringify(new URL('heap.ts'
 /** A steady load whose objects live for a while, which makes V8 enlarge the young generation. Prints its largest size. */
 const LOAD = `
   import { getHeapSpaceStatistics } from 'node:v8';
+  import { Worker } from 'node:worker_threads';
   ${IMPORT}
   // With a clock that stands still, the load counts as heavy on any machine.
   performance.now = () => 0;
@@ -19,6 +20,7 @@ const LOAD = `
   let largest = 0;
   for (let at = 0; at < 3_000_000; ) {
     for (let i = 0; i < 2000; i++) alive[at++ % alive.length] = Array.of(at, i, at, i);
+    if (at === 1_500_000) await new Promise((resolve) => new Worker('', { eval: true, execArgv: [] }).on('exit', resolve));
     await new Promise(setImmediate);
     largest = Math.max(largest, getHeapSpaceStatistics().find(({ space_name }) => space_name === 'new_space').space_size);
   }
@@ -64,7 +66,7 @@ it('the heap holds less garbage near the budget', async () => {
 });
 
 describe('the young generation', () => {
-  it('grows up to its limit', async () => {
+  it('grows up to its limit, which a new worker thread does not remove', async () => {
     const largest = await largestYoungGeneration([]);
     expect(largest).toBeGreaterThan(LIMIT_BYTES / 2);
     expect(largest).toBeLessThanOrEqual(LIMIT_BYTES);

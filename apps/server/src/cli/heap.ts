@@ -72,13 +72,17 @@ function limitYoungGeneration(maxBytes: number): void {
     setFlagsFromString(`--scavenger-max-new-space-capacity-mb=${Math.ceil(maxBytes / 2 / 2 ** 20)}`);
   const collectedAtMs: number[] = [];
   let mayGrow = true;
+  const setGrowth = (): void => setFlagsFromString(`--semi-space-growth-factor=${mayGrow ? 2 : 1}`);
+  // Older versions of V8 reset the factor to 2 whenever they create a heap.
+  process.on('worker', (worker) => worker.once('online', setGrowth));
   nowAndAfterCollections(() => {
     const nowMs = performance.now();
     const isBusy = collectedAtMs.push(nowMs) > BUSY_COLLECTIONS && nowMs - collectedAtMs.shift()! < BUSY_MS;
     const young = getHeapSpaceStatistics().find(({ space_name }) => space_name === 'new_space');
     const hasRoom = 2 * (young?.space_size ?? 0) <= (isBusy ? maxBytes : Math.min(maxBytes, CALM_YOUNG_BYTES));
-    if (hasRoom !== mayGrow) setFlagsFromString(`--semi-space-growth-factor=${hasRoom ? 2 : 1}`);
+    if (hasRoom === mayGrow) return;
     mayGrow = hasRoom;
+    setGrowth();
   });
 }
 
