@@ -70,6 +70,12 @@ it.each(UNITS)('%s can write to a directory of its user on any disk, but not to 
   expect(unit.match(/^ProtectSystem=.*/gm)).toEqual(['ProtectSystem=full']);
 });
 
+it.each([...UNITS, 'kontiki-renew.service'])('%s sets each variable that it uses, or systemd would warn', (name) => {
+  const unit = readFileSync(join(repositoryRoot, 'deploy', 'systemd', name), 'utf8');
+  const used = unit.match(/(?<=^Exec.*\$\{?)\w+/gm) ?? [];
+  expect(unit.match(/(?<=^Environment="?)\w+/gm) ?? []).toEqual(expect.arrayContaining(used));
+});
+
 it.skipIf(process.platform !== 'linux' || process.getuid?.() !== 0)(
   "the manual's commands give the backup's key to the unit's user, and to nobody else",
   () => {
