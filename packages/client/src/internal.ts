@@ -7,5 +7,6 @@
 export { unlessAborted } from './cancellation.js';
 export { endpointOf, serverNameOf, socketAddressOf } from './endpoint.js';
 export { keepAlive } from './lease/keep-alive.js';
+export { createClientWithSetting } from './private-setting.js';
 export { waitForMutex } from './recipes/etcd-mutex.js';
 export { watchResponses } from './watch/responses.js';

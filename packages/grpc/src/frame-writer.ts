@@ -71,6 +71,7 @@ export class FrameWriter {
   settings(settings: readonly (readonly [name: number, value: number])[]): void {
     const payload = new Uint8Array(settings.length * 6);
     settings.forEach(([name, value], index) => {
+      payload[index * 6] = name >> 8;
       payload[index * 6 + 1] = name;
       writeUint32(payload, index * 6 + 2, value);
     });

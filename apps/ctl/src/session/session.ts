@@ -1,4 +1,6 @@
-import { type Client, createClient, type KeepaliveOptions, type MessageStream } from '@kontiki/client';
+import type { Client, KeepaliveOptions, MessageStream } from '@kontiki/client';
+import { createClientWithSetting } from '@kontiki/client/internal';
+import { OPERATOR_SETTING } from '@kontiki/daemon/net';
 import { type DeepPartial, kontiki, type MethodDefinition, rpc } from '@kontiki/proto';
 import { Exit, ExitCode } from '../exit.js';
 import type { Log } from '../log.js';
@@ -128,13 +130,11 @@ function connect(
   try {
     // What says http:// is spoken to in plain text, whatever certificates there are.
     const isPlain = endpoints.every((endpoint) => endpoint.startsWith('http://'));
-    return createClient({
-      endpoints,
-      tls: isPlain ? undefined : tls,
-      auth,
-      keepalive: keepaliveOf(keepalive),
-      requireLeader,
-    });
+    return createClientWithSetting(
+      { endpoints, tls: isPlain ? undefined : tls, auth, keepalive: keepaliveOf(keepalive), requireLeader },
+      // A single endpoint is reached even if it leaves its clients to other members. Among several, it is skipped.
+      endpoints.length === 1 ? OPERATOR_SETTING : undefined,
+    );
   } catch (error) {
     throw new Exit(ExitCode.BadConnection, (error as Error).message, { cause: error });
   }

@@ -11,18 +11,23 @@ export interface GrpcOptions {
   readonly tls: TlsMaterial | undefined;
   readonly keepalive: { readonly timeMs: number; readonly timeoutMs: number };
   readonly clock: Clock;
+  readonly privateSetting?: number | undefined;
 }
 
 /** The maximum of gRPC. Callers limit their requests themselves. */
 const MAX_MESSAGE_BYTES = 2 ** 31 - 1;
 
 /** gRPC over its own socket. @throws EtcdError `INVALID_ARGUMENT` */
-export function connectGrpc(endpoint: Endpoint, { tls = {}, keepalive, clock }: GrpcOptions): Transport {
+export function connectGrpc(
+  endpoint: Endpoint,
+  { tls = {}, keepalive, clock, privateSetting }: GrpcOptions,
+): Transport {
   try {
     const options = {
       ...targetOf(endpoint),
       keepalive,
       clock,
+      privateSetting,
       maxMessageBytes: MAX_MESSAGE_BYTES,
       userAgent: 'kontiki-client',
     };

@@ -9,6 +9,7 @@ import { type BindOptions, bindTo, boundUrl } from './bind.js';
 import { ConnectionLimit } from './connection-limit.js';
 import type { ConnectionQueue } from './connection-queue.js';
 import { detectProtocol, type Protocol } from './detect-protocol.js';
+import { hasOperatorSetting } from './operator-setting.js';
 import { DEFAULT_PENDING_LIMITS, type PendingConnectionLimits, PendingConnections } from './pending-connections.js';
 
 /** What is known of a connection when its handler takes it over. */
@@ -17,6 +18,8 @@ export interface ConnectionInfo {
   readonly protocol: 'http1' | 'http2';
   /** The user that the client certificate logs in as; `undefined` if there is none, or certificates are no logins. */
   readonly identity: string | undefined;
+  /** Whether the client asks for this server even if it refuses others. @see hasOperatorSetting */
+  readonly isOperator?: boolean;
   /** Must be called at the first complete request or HTTP/2 SETTINGS frame. Until then the connection is pending. */
   onFirstRequest(): void;
 }
@@ -213,9 +216,9 @@ export class ConnectionMux {
   #serve(socket: Socket, security: PortSecurity): void {
     const closed = this.#pendingConnections.add(socket);
     if (closed > 0) this.#warnRateLimited('too many silent connections; closed the oldest', { closed });
-    detectProtocol(socket, (protocol) => {
+    detectProtocol(socket, (protocol, head) => {
       if (security.tls && (protocol === 'tls' || !security.plaintext)) this.#startTlsHandshake(socket, protocol);
-      else this.#dispatch(socket, protocol, socket, PLAINTEXT);
+      else this.#dispatch(socket, protocol, socket, PLAINTEXT, head);
     });
   }
 
@@ -233,7 +236,7 @@ export class ConnectionMux {
     const secured: HandshakeHandler['secured'] = (secure, identity) => {
       secure.on('error', ignore);
       const security = { secure: true, identity };
-      detectProtocol(secure, (inner) => this.#dispatch(socket, inner, secure, security));
+      detectProtocol(secure, (inner, head) => this.#dispatch(socket, inner, secure, security, head));
     };
     const tls = this.#tls!;
     const start = (): void => {
@@ -244,7 +247,13 @@ export class ConnectionMux {
   }
 
   /** @param socket  carries the protocol: the accepted connection itself, or TLS on it */
-  #dispatch(accepted: Socket, protocol: Protocol, socket: Socket, security: ConnectionSecurity): void {
+  #dispatch(
+    accepted: Socket,
+    protocol: Protocol,
+    socket: Socket,
+    security: ConnectionSecurity,
+    head: Uint8Array,
+  ): void {
     const { grpc, http } = this.#protocols;
     const handler = protocol === 'http2' ? grpc : protocol === 'http1' ? http : undefined;
     if (handler === undefined || (protocol !== 'http1' && protocol !== 'http2')) {
@@ -259,7 +268,13 @@ export class ConnectionMux {
       return;
     }
     try {
-      handler(socket, { ...security, protocol, onFirstRequest: () => this.#pendingConnections.remove(accepted) });
+      const isOperator = protocol === 'http2' && hasOperatorSetting(head);
+      handler(socket, {
+        ...security,
+        protocol,
+        isOperator,
+        onFirstRequest: () => this.#pendingConnections.remove(accepted),
+      });
     } catch (error) {
       this.#logger.error('failed to serve a new connection', { protocol, error });
       socket.destroy();

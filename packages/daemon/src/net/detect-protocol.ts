@@ -12,7 +12,7 @@ const RECORD_HEADER_BYTES = 5;
 const MAX_RECORD_BYTES = 2 ** 14;
 
 /** Calls back once the first bytes tell the protocol. They are back in the socket then. */
-export function detectProtocol(socket: Socket, callback: (protocol: Protocol) => void): void {
+export function detectProtocol(socket: Socket, callback: (protocol: Protocol, head: Uint8Array) => void): void {
   let seen: Uint8Array = new Uint8Array(0);
   const onReadable = (): void => {
     const chunk = socket.read() as Uint8Array | null;
@@ -22,7 +22,7 @@ export function detectProtocol(socket: Socket, callback: (protocol: Protocol) =>
     if (protocol === undefined) return;
     socket.off('readable', onReadable);
     socket.unshift(seen);
-    callback(protocol);
+    callback(protocol, seen);
   };
   socket.on('readable', onReadable);
 }

@@ -29,6 +29,7 @@ import { type ResponseHead, readResponseHead } from './response-head.js';
 export interface ClientConnectionOptions extends RequestEncoderOptions {
   readonly messages: MessageOptions;
   readonly streamWindowBytes: number;
+  readonly privateSetting?: number | undefined;
   /** Stream ids that one connection may use. */
   readonly maxCalls: number;
   readonly keepalive: KeepaliveOptions;
@@ -80,6 +81,7 @@ export class ClientConnection implements FrameSink {
     this.#calls = new ClientCallTable({ ...options, writer: this.#writer, onCallClosed: () => this.#onCallClosed() });
     this.#writer.output.appendUncopied(PREFACE);
     this.#writer.settings([
+      ...(options.privateSetting === undefined ? [] : [[options.privateSetting, 1] as const]),
       [Setting.EnablePush, 0],
       [Setting.InitialWindowSize, options.streamWindowBytes],
       [Setting.MaxHeaderListSize, DEFAULT_LIMITS.maxHeaderListBytes],

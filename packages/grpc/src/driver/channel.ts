@@ -22,6 +22,8 @@ export interface GrpcChannelOptions extends ChannelLimitOptions {
   /** Name of the server, sent with each call and checked against its certificate. Default: `address`. */
   readonly authority?: string;
   readonly clock: Clock;
+  /** @internal The id of an HTTP/2 setting that is sent before all others, with the value 1. */
+  readonly privateSetting?: number | undefined;
 }
 
 const MAX_FREE_BYTES = 4 * 1024 * 1024;
@@ -47,7 +49,7 @@ export class GrpcChannel implements AsyncClosable {
   /** @throws GrpcError GRPC_BAD_OPTION */
   constructor(options: GrpcChannelOptions) {
     requireOptions('new GrpcChannel', options, { address: 'path', clock: 'clock' });
-    const { address: target, tls, authority, clock, ...limitOptions } = options;
+    const { address: target, tls, authority, clock, privateSetting, ...limitOptions } = options;
     const limits = channelLimitsOf(limitOptions);
     const address = parseAddress(target);
     if (address === undefined) badOption('address', target, 'is not host:port, [IPv6]:port or unix:path');
@@ -61,6 +63,7 @@ export class GrpcChannel implements AsyncClosable {
       address,
       target,
       tls,
+      privateSetting,
       serverName: authority,
       authority: authority ?? ('path' in address ? 'localhost' : target),
       scheme: tls === undefined ? 'http' : 'https',
