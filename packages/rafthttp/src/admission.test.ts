@@ -41,12 +41,3 @@ it('invalid values of a profile count as absent', () => {
   const headers = { 'x-kontiki-role': 'king', 'x-kontiki-keys': '-1', 'x-kontiki-cofounders': 'x,,2' };
   expect(parseProfile(1n, headers)).toEqual({ id: 1n, cofounders: [2n] });
 });
-
-it('reports a server with another cluster id at the address of a member', async () => {
-  const reported = new Set<bigint>();
-  const member = await LoopbackMember.start(1n, { reportOtherCluster: (id) => void reported.add(id) });
-  const other = await LoopbackMember.start(9n, { clusterId: 0xc2n });
-  for (const each of [member, other]) onTestFinished(() => each.stop());
-  member.transport.addPeer(2n, [other.url]);
-  await expect.poll(() => [...reported]).toEqual([2n]);
-});

@@ -67,8 +67,6 @@ export interface PeerEvents {
   reportProcessExit(id: bigint): void;
   /** Called when a member of this cluster sends a message for another member. */
   reportMisaddressed?(message: Message): void;
-  /** Called when the server at the address of a member responds with another cluster id. */
-  reportOtherCluster?(id: bigint): void;
   /** Whether `id` belongs to a removed member. */
   isRemoved(id: bigint): boolean;
   /** Called when a peer responds that this member was removed. May be called repeatedly. */

@@ -1,6 +1,14 @@
 /** etcd's protocol for raft messages and snapshots between members. */
 export type { OutgoingFiles, PeerEvents, SnapshotFilesPort, SnapshotPort } from './context.js';
-export { createDialer, type Dialer, type DialOptions, peerUrls, plainDialer, requestTarget } from './dial.js';
+export {
+  createDialer,
+  type Dialer,
+  type DialOptions,
+  peerUrls,
+  plainDialer,
+  requestTarget,
+  type SecureDialer,
+} from './dial.js';
 export { PeerError } from './errors.js';
 export { NO_FEATURES, type RaftFeatures, withFeatures } from './features.js';
 export type { PeerAdmission, RefusalReason } from './headers.js';

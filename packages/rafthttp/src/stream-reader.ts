@@ -206,7 +206,6 @@ export class StreamReader {
       end: () => {
         // A peer that does not list this member sends no requests, so only its response shows what it holds.
         if (text.startsWith(OTHER_IDENTITY)) historyMismatchOf(this.#options.peer, headers, identity);
-        if (text.startsWith('cluster ID mismatch')) events.reportOtherCluster?.(this.#options.peer);
         const rejection = parseRejection(statusCode, headers, text, identity);
         this.#lost(request, url, rejection === 'removed' ? 'this member was removed' : rejection.reason);
         if (rejection === 'removed') events.onRemoved();

@@ -50,7 +50,6 @@ export class PeerTransport implements Transport {
         reportUnreachable: (id) => whileRunning(() => options.reportUnreachable(id)),
         reportSnapshot: (id, delivered) => whileRunning(() => options.reportSnapshot(id, delivered)),
         reportMisaddressed: (message) => whileRunning(() => options.reportMisaddressed?.(message)),
-        reportOtherCluster: (id) => whileRunning(() => options.reportOtherCluster?.(id)),
         reportProcessExit: (id) => whileRunning(() => options.reportProcessExit(id)),
         isRemoved: (id) => options.isRemoved(id),
         onRemoved: () => whileRunning(() => options.onRemoved()),

@@ -5,7 +5,6 @@ import type { Leadership } from '../consensus/leadership.js';
 import { IdentityConflicts } from '../membership/identity-conflicts.js';
 import { PeerGuard, type PeerGuardOptions } from '../membership/peer-guard.js';
 import { countKeys } from '../observability/key-count.js';
-import { RefusedPeers } from '../observability/refused-peers.js';
 import type { MemberTables } from './load-tables.js';
 import type { MemberStorage } from './open-storage.js';
 import type { StartContext } from './start-context.js';
@@ -33,7 +32,6 @@ export function createPeerGuard(context: StartContext, parts: PeerGuardParts): P
   const guard = new PeerGuard({
     ...{ membership, reconnect, refuse },
     conflicts: new IdentityConflicts(clock, logger('peers')),
-    otherClusterIds: new RefusedPeers(clock),
     // On its way through the log, a member that joins can pass an identity that the cluster has dropped.
     identity: () => (isFounder || membership.member(id)?.clientUrls.length ? membership.identity : undefined),
     facts() {

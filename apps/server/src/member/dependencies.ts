@@ -67,6 +67,8 @@ export interface MemberPorts {
   connect(options: PeerOptions): PeerTransportPort;
   /** Requests to other members that are not raft messages. */
   readonly remote: PeerClientPort;
+  /** Asks whether another member serves clients. Must never reject. Absent if clients have no connections to refuse. */
+  readonly servesClients?: (member: ClusterMember) => Promise<boolean>;
   /** Replaces host names in URLs by IP addresses. A URL whose host cannot be resolved is returned unchanged. */
   resolve(urls: readonly string[]): Promise<readonly string[]>;
   /** Creates the gRPC server. Absent for the built-in one. */

@@ -118,7 +118,6 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
     reportSnapshot: (id, delivered) => driver.reportSnapshot(id, delivered),
     // Messages for a founder that was replaced are addressed to its new id.
     reportMisaddressed: (message) => peerGuard.checkUnexpected(message),
-    reportOtherCluster: (id) => peerGuard.reportOtherCluster(id),
     reportProcessExit: (id) => driver.reportProcessExit(id),
     isRemoved: (id) => membership.isRemoved(id),
     onRemoved: removed,

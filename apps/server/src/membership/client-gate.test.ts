@@ -62,3 +62,33 @@ it('a member that has opened without a quorum keeps its clients during a short c
   gate.update({ ...facts, uptimeMs: HOUR_MS + 1, leaderlessMs: undefined });
   expect(gate.isOpen).toBe(true);
 });
+
+it('evidence that others serve changes only the state of an open member that cannot serve', () => {
+  fc.assert(
+    fc.property(anyFacts, fc.boolean(), fc.boolean(), (drawn, isOutOfService, isLeader) => {
+      const facts = { ...drawn, isOutOfService, isLeader };
+      const without = gateStateOf(drawn);
+      const isSick = isOutOfService || (!facts.hasCaughtUp && !isLeader);
+      expect(gateStateOf(facts)).toBe(without);
+      expect(gateStateOf({ ...facts, othersServe: true })).toBe(
+        without === 'serving' && isSick ? 'others_serve' : without,
+      );
+    }),
+  );
+});
+
+it('a member that has caught up leaves its clients only while its data is unusable and others serve', () => {
+  fc.assert(
+    fc.property(fc.array(fc.tuple(anyFacts, fc.boolean(), fc.boolean())), (history) => {
+      const gate = new ClientGate(noopLogger);
+      let announced = gate.state;
+      gate.onChange(() => (announced = gate.state));
+      gate.update({ ...restarted, hasCaughtUp: true, mustEnableAuth: false, uptimeMs: 0, leaderlessMs: undefined });
+      for (const [facts, isOutOfService, othersServe] of history) {
+        gate.update({ ...facts, isOutOfService, othersServe });
+        expect(announced).toBe(isOutOfService && othersServe ? 'others_serve' : 'serving');
+        expect(gate.isOpen).toBe(true);
+      }
+    }),
+  );
+});

@@ -9,8 +9,8 @@ const WAITING_FOR = {
   enabling_auth: 'it must enable authentication first (--initial-root-password-file), which needs a quorum',
   identity_conflict:
     'its cluster is new and empty, but a listed member has keys of an earlier cluster, so disks may have been lost. Run "kontikictl doctor" to recover those keys. If you have reset the cluster on purpose, stop that member',
-  other_cluster:
-    'another cluster runs at the addresses of most voters, and its gRPC clients must not choose this member. Run "kontikictl doctor" to see what each side holds',
+  others_serve:
+    'it cannot catch up, or its data is lost or corrupt, so it leaves gRPC clients to the members that serve. Run "kontikictl doctor" for the cause. kontikictl still reaches this member if it is the only endpoint',
 } as const;
 
 export type GateState = keyof typeof WAITING_FOR | 'serving';
@@ -23,6 +23,9 @@ export const CLUSTER_WAIT_MS = 5000;
 
 /** A member that has opened without a quorum stays open for this long while it catches up, which is mostly enough. */
 const CATCH_UP_GRACE_MS = 2000;
+
+/** Most members have caught up by then. The others get a response before {@link CLUSTER_WAIT_MS} is over. */
+const FIRST_PROBE_MS = 3000;
 
 export interface GateFacts {
   /** The member has applied an entry that it proposed after this start, and so all that was committed before. */
@@ -39,8 +42,11 @@ export interface GateFacts {
   readonly mayBeWiped?: boolean;
   /** In such a cluster: a listed voter has another cluster identity, and keys. */
   readonly hasSurvivor?: boolean;
-  /** Another cluster runs at the addresses of most voters. */
-  readonly isOutnumbered?: boolean;
+  readonly isLeader?: boolean;
+  /** Its files are lost or corrupt, and it is not the only voter. */
+  readonly isOutOfService?: boolean;
+  /** A server at the address of another voter has recently been seen to serve clients. */
+  readonly othersServe?: boolean;
   readonly uptimeMs: number;
   /** How long it has been without a leader; `undefined` while it has one. */
   readonly leaderlessMs: number | undefined;
@@ -55,7 +61,24 @@ export function gateStateOf(facts: GateFacts): GateState {
   const state = catchUpStateOf(facts);
   if (state !== 'serving') return state;
   if (facts.mustEnableAuth) return 'enabling_auth';
-  return facts.isOutnumbered && !facts.hasCaughtUp ? 'other_cluster' : state;
+  return openStateOf(facts);
+}
+
+/** Whether the state depends on `othersServe`, or soon will. */
+export function needsEvidence(facts: GateFacts): boolean {
+  if (facts.isOutOfService) return true;
+  const mayOpen = facts.hasJoinedBefore && (facts.leaderlessMs !== undefined || facts.hasStorageTrouble);
+  return cannotServe(facts) && mayOpen && facts.uptimeMs >= FIRST_PROBE_MS;
+}
+
+/** etcd's Go client uses every member that accepts its connection, and repeats no failed write elsewhere. */
+function openStateOf(facts: GateFacts): GateState {
+  return cannotServe(facts) && facts.othersServe ? 'others_serve' : 'serving';
+}
+
+/** No member is ahead of the leader. Exempting it also keeps all members from leaving their clients to each other. */
+function cannotServe({ isOutOfService, hasCaughtUp, isLeader }: GateFacts): boolean {
+  return isOutOfService || !(hasCaughtUp || isLeader);
 }
 
 function catchUpStateOf(facts: GateFacts): GateState {
@@ -72,7 +95,7 @@ function catchUpStateOf(facts: GateFacts): GateState {
  */
 export class ClientGate {
   readonly #logger: Logger;
-  readonly #closeListeners: (() => void)[] = [];
+  readonly #listeners: (() => void)[] = [];
   #opened = new Deferred<void>();
   #isFinal = false;
   /** The uptime at which the facts last allowed serving. */
@@ -88,13 +111,9 @@ export class ClientGate {
     return this.#state;
   }
 
+  /** Whether calls are served. In the state `others_serve`, they arrive only from `kontikictl` and by HTTP/1. */
   get isOpen(): boolean {
-    return this.#state === 'serving';
-  }
-
-  /** Whether calls are served. They may be while gRPC connections wait, so that operators can inspect the data by HTTP. */
-  get admitsCalls(): boolean {
-    return this.isOpen || this.#state === 'other_cluster';
+    return this.#state === 'serving' || this.#state === 'others_serve';
   }
 
   /** Whether it is open and stays so, because the member has caught up. */
@@ -113,29 +132,27 @@ export class ClientGate {
     return state === 'serving' ? undefined : `${NOT_SERVING_YET} (${state}): ${WAITING_FOR[state]}`;
   }
 
-  /** Calls `listener` whenever the gate closes again. */
-  onClose(listener: () => void): void {
-    this.#closeListeners.push(listener);
+  /** Calls `listener` whenever the state has changed. */
+  onChange(listener: () => void): void {
+    this.#listeners.push(listener);
   }
 
   update(facts: GateFacts): void {
-    if (this.#isFinal) return;
-    const wasOpen = this.isOpen;
-    const state = gateStateOf(facts);
-    const closesAtOnce = facts.mustEnableAuth || facts.hasSurvivor;
+    const [before, wasOpen] = [this.#state, this.isOpen];
+    const state = this.#isFinal ? openStateOf({ ...facts, hasCaughtUp: true }) : gateStateOf(facts);
+    const closesAtOnce = facts.mustEnableAuth || facts.hasSurvivor || facts.isOutOfService;
     if (state === 'serving') this.#allowedMs = facts.uptimeMs;
-    else if (wasOpen && !closesAtOnce && facts.uptimeMs - this.#allowedMs < CATCH_UP_GRACE_MS) return;
+    else if (before === 'serving' && !closesAtOnce && facts.uptimeMs - this.#allowedMs < CATCH_UP_GRACE_MS) return;
     this.#state = state;
-    if (wasOpen && state !== 'serving') {
-      this.#opened = new Deferred();
-      for (const listener of this.#closeListeners) listener();
-    }
-    if (state === 'serving') {
-      this.#isFinal = facts.hasCaughtUp && !facts.mayBeWiped;
-      this.#logged = undefined;
-      if (!wasOpen && !facts.hasCaughtUp)
-        this.#logger.warn('timed out waiting for the cluster to be ready; clients are served anyway');
+    if (this.isOpen) {
+      this.#isFinal ||= facts.hasCaughtUp && !facts.mayBeWiped;
       this.#opened.resolve();
+    } else if (wasOpen) this.#opened = new Deferred();
+    if (state !== before) for (const listener of this.#listeners) listener();
+    if (state === 'serving') {
+      this.#logged = undefined;
+      if (before !== state && !facts.hasCaughtUp)
+        this.#logger.warn('timed out waiting for the cluster to be ready; clients are served anyway');
     } else if (facts.uptimeMs >= CLUSTER_WAIT_MS && state !== this.#logged) {
       this.#logged = state;
       const hasLeader = facts.leaderlessMs === undefined;

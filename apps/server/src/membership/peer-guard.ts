@@ -12,7 +12,6 @@ import {
 } from '@kontiki/cluster';
 import type { Message } from '@kontiki/raft';
 import type { PeerAdmission } from '@kontiki/rafthttp';
-import type { RefusedPeers } from '../observability/refused-peers.js';
 import type { IdentityConflict, IdentityConflicts } from './identity-conflicts.js';
 
 const MAX_URL_LENGTH = 300;
@@ -29,8 +28,6 @@ const SENDER_ROLES: Partial<Record<Message['type'], PeerRole>> = {
 export interface PeerGuardOptions {
   readonly membership: Membership;
   readonly conflicts: IdentityConflicts;
-  /** The members at whose addresses a server with another cluster id responds. */
-  readonly otherClusterIds: RefusedPeers;
   /** The identity that this member presents. Unlike `facts`, it must be cheap. */
   identity(): string | undefined;
   facts(): Omit<LocalFacts, 'identity' | 'listsPeerAs'>;
@@ -67,21 +64,6 @@ export class PeerGuard implements PeerAdmission {
   /** A machine that may hold the data that this empty cluster has lost. */
   get survivor(): IdentityConflict | undefined {
     return this.conflicts.find((peer) => this.#judge(peer).loss === 'wiped-majority');
-  }
-
-  /** Whether another cluster has the addresses of most voters. An empty one with this cluster id does not count. */
-  get isOutnumbered(): boolean {
-    const { membership, otherClusterIds } = this.#options;
-    const foreign = new Set([
-      ...otherClusterIds.list().map(({ id }) => id),
-      ...this.conflicts.flatMap(({ id, keys }) => (keys ? hexId(id) : [])),
-    ]);
-    const voters = membership.voters();
-    return voters.filter(({ id }) => foreign.has(hexId(id))).length > voters.length / 2;
-  }
-
-  reportOtherCluster(id: bigint): void {
-    this.#options.otherClusterIds.record(id, 'cluster-id');
   }
 
   onConflict(listener: () => void): void {

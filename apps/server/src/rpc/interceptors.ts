@@ -57,7 +57,7 @@ export function countClient(metrics: RpcMetrics): Interceptor {
 /** Rejects every method while the gate is closed, on whichever way the call has arrived. */
 export function refuseUntilGateOpens(gate: ClientGate): Interceptor {
   return () => () => {
-    if (!gate.admitsCalls)
+    if (!gate.isOpen)
       throw new RpcError(errors.GrpcCode.Unavailable, `etcdserver: ${gate.refusal}; use another member`);
   };
 }

@@ -17,7 +17,7 @@ const SERVED: ReadonlySet<string> = new Set(
   ].map(({ path }) => path),
 );
 
-/** With this code clients try another member. */
+/** Clients repeat a read elsewhere after this code, but no write. So the gate also closes their connections. */
 function outOfService({ trouble }: Parts<'trouble'>): RpcError {
   if (!trouble.has('corruption')) return filesLostError();
   return new RpcError(

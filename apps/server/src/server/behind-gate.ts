@@ -1,37 +1,44 @@
 /*
  * What clients see on the network while the gate is closed. The services check the gate themselves.
  */
+import type { Socket } from 'node:net';
 import { type HttpHandler, type Routes, textResponse } from '@kontiki/daemon/http';
-import type { ConnectionHandler } from '@kontiki/daemon/net';
+import type { ConnectionHandler, ConnectionInfo } from '@kontiki/daemon/net';
 import type { ClientGate } from '../membership/client-gate.js';
 
 /**
  * Delays the HTTP/2 handshake until the gate opens. gRPC clients send calls only to endpoints that have completed it,
  * whereas an error would fail every write that their balancer sends here. The listener limits the number and the age of
  * such connections.
+ *
+ * While others serve in this member's place, connections are closed instead, so that clients that try one endpoint
+ * after the other move on at once.
  */
 export function connectionsBehindGate(gate: ClientGate, serve: ConnectionHandler): ConnectionHandler {
-  const waiting = new Set<Parameters<ConnectionHandler>>();
-  /** Those that were served before the member had caught up. */
-  const provisional = new Set<Parameters<ConnectionHandler>[0]>();
-  const admit: ConnectionHandler = (socket, connection) => {
-    if (!gate.isFinal) provisional.add(socket.once('close', () => provisional.delete(socket)));
+  const waiting = new Map<Socket, ConnectionInfo>();
+  const served = new Map<Socket, ConnectionInfo>();
+  const admits = ({ isOperator }: ConnectionInfo): boolean => (isOperator ? gate.isOpen : gate.state === 'serving');
+  const admitOrClose: ConnectionHandler = (socket, connection) => {
+    if (!admits(connection)) socket.destroy();
+    if (socket.destroyed) return;
+    served.set(socket, connection);
     serve(socket, connection);
   };
-  const admitWaiting = (): void => {
-    for (const [socket, connection] of waiting) if (!socket.destroyed) admit(socket, connection);
+  gate.onChange(() => {
+    for (const [socket, connection] of served) if (!admits(connection)) socket.destroy();
+    if (!gate.isOpen) return;
+    for (const [socket, connection] of waiting) admitOrClose(socket, connection);
     waiting.clear();
-  };
-  void gate.opened.then(admitWaiting);
-  gate.onClose(() => {
-    for (const socket of provisional) socket.destroy();
-    void gate.opened.then(admitWaiting);
   });
+  function forget(this: Socket): void {
+    waiting.delete(this);
+    served.delete(this);
+  }
   return (socket, connection) => {
-    if (gate.isOpen) return admit(socket, connection);
-    const accepted: Parameters<ConnectionHandler> = [socket, connection];
-    waiting.add(accepted);
-    socket.once('close', () => waiting.delete(accepted));
+    if (socket.destroyed) return;
+    socket.on('close', forget);
+    if (gate.isOpen) admitOrClose(socket, connection);
+    else waiting.set(socket, connection);
   };
 }
 
@@ -39,8 +46,7 @@ export function connectionsBehindGate(gate: ClientGate, serve: ConnectionHandler
 export function routesBehindGate(gate: ClientGate, routes: Routes): Routes {
   return new Map(
     [...routes].map(([path, handler]) => {
-      const gated: HttpHandler = (request) =>
-        gate.refusal === undefined ? handler(request) : textResponse(503, gate.refusal);
+      const gated: HttpHandler = (request) => (gate.isOpen ? handler(request) : textResponse(503, gate.refusal!));
       return [path, Object.assign(gated, handler)];
     }),
   );

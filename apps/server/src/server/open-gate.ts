@@ -1,18 +1,20 @@
-import type { Clock, Timer } from '@kontiki/std';
+import type { Timer } from '@kontiki/std';
+import type { MemberPorts } from '../member/dependencies.js';
 import type { LocalMember } from '../member/local-member.js';
-import type { ClientGate } from '../membership/client-gate.js';
+import { type ClientGate, type GateFacts, needsEvidence } from '../membership/client-gate.js';
+import { ServiceEvidence } from '../membership/service-evidence.js';
 import type { StartContext } from './start-context.js';
 
 const UPDATE_INTERVAL_MS = 250;
 
 /**
- * Reports the progress of a starting member to its gate, until the gate is open for good.
+ * Reports the state of a member to its gate: until it has caught up, and again if its data becomes unusable.
  * @param published  resolves when the member has applied the entry with which it published its client URLs
  * @param authEnabled  resolves when the initial root password is applied or not needed; `undefined` if there is none
  */
 export function openGateWhenReady(
   { onStop }: StartContext,
-  clock: Clock,
+  { clock, servesClients = async () => false }: MemberPorts,
   { auth, consensus, membership, driver, trouble, peerGuard, recoveredCommit }: LocalMember,
   gate: ClientGate,
   published: Promise<void>,
@@ -25,28 +27,40 @@ export function openGateWhenReady(
   let timer: Timer | undefined;
   let awaitsAuth = authEnabled !== undefined;
   let isStopped = false;
+  const evidence = new ServiceEvidence({
+    clock,
+    servesClients,
+    otherVoters: () => membership.voters().filter(({ id }) => id !== consensus.memberId),
+    onFound: () => update(),
+  });
 
   const update = (change: Partial<typeof progress> = {}): void => {
     timer?.cancel();
     if (isStopped) return;
     const nowMs = clock.monotonic();
-    gate.update({
+    const facts: GateFacts = {
       ...Object.assign(progress, change),
       hasStorageTrouble: trouble.kinds.some((kind) => kind !== 'low_memory'),
       mustEnableAuth: awaitsAuth && !auth.enabled,
-      mayBeWiped: peerGuard.mayBeWiped,
-      hasSurvivor: peerGuard.survivor !== undefined,
-      isOutnumbered: peerGuard.isOutnumbered,
+      mayBeWiped: !gate.isFinal && peerGuard.mayBeWiped,
+      hasSurvivor: !gate.isFinal && peerGuard.survivor !== undefined,
+      isLeader: consensus.isLeader,
+      isOutOfService: consensus.isOutOfService,
+      othersServe: evidence.isRecent,
       uptimeMs: nowMs - startedMs,
       leaderlessMs: leaderLostMs === undefined ? undefined : nowMs - leaderLostMs,
-    });
-    if (!gate.isFinal) timer = clock.after(UPDATE_INTERVAL_MS, () => update());
+    };
+    gate.update(facts);
+    if (needsEvidence(facts)) evidence.refresh();
+    if (!gate.isFinal || facts.isOutOfService) timer = clock.after(UPDATE_INTERVAL_MS, () => update());
   };
 
   consensus.onLeader((hasLeader) => {
     leaderLostMs = hasLeader ? undefined : (leaderLostMs ?? clock.monotonic());
   });
   peerGuard.onConflict(() => update());
+  // Not at once, because both happen in the middle of a read or of an entry. A second voter can take the clients.
+  for (const source of [trouble, membership]) source.onChange(() => queueMicrotask(update));
   driver.applied.reached(recoveredCommit).then(
     () => update({ hasReplayed: true, hasJoinedBefore: isPublished() }),
     // Raft has stopped, which the member reports itself.

@@ -64,7 +64,7 @@ export function openSelfReport(
     }),
     warnings: () =>
       withStates(warnings.list(), {
-        isServing: gate.isOpen && consensus.hasLeader,
+        isServing: gate.state === 'serving' && consensus.hasLeader,
         hasAlarm: [rpc.AlarmType.NOSPACE, rpc.AlarmType.CORRUPT].some((type) => alarms.list(type).length > 0),
         hasInvalidCertificateFiles: [tls.client, tls.peer].some((side) => side?.hasInvalidFiles),
         trouble: member.trouble.kinds,

@@ -96,10 +96,10 @@ export function serveClients(
     },
   );
   frontends.add((graceMs) => rpc.drain(graceMs));
-  // HTTP/2 connections wait for the gate, so probes and Prometheus must not negotiate that protocol meanwhile.
-  const preferHttp1 = (): void => tls.client?.preferHttp1Until(gate.opened);
-  if (!gate.isOpen) preferHttp1();
-  gate.onClose(preferHttp1);
+  // The gate delays or refuses HTTP/2 connections, so probes and Prometheus must not negotiate that protocol meanwhile.
+  const chooseProtocol = (): void => tls.client?.preferHttp1(gate.state !== 'serving');
+  chooseProtocol();
+  gate.onChange(chooseProtocol);
   listeners.serve(
     'grpc',
     connectionsBehindGate(gate, (socket, { secure, identity, onFirstRequest }) =>

@@ -18,6 +18,7 @@ import { routesBehindGate } from './behind-gate.js';
 import { advertiseBoundPorts, type BoundUrls } from './bound-ports.js';
 import { checkFilePermissions, openPeerNetwork, openTlsAndListeners } from './open-network.js';
 import { openSelfReport } from './open-self-report.js';
+import { openServiceProbe } from './open-service-probe.js';
 import { listenersOf, openConsole, serveClients } from './serve.js';
 import { startServingMember } from './serving-member.js';
 import type { StartContext } from './start-context.js';
@@ -111,7 +112,10 @@ export async function startServer(
     // Before the member, because members that bootstrap a cluster query each other: none may keep another one waiting.
     const peerSide = openPeerNetwork(context, network);
     for (const [path, handler] of peerRoutes ?? []) peerSide.routes.set(path, handler);
-    const ports = systemPorts(modules, peerSide.peerNetwork, logger);
+    const ports = {
+      ...systemPorts(modules, peerSide.peerNetwork, logger),
+      servesClients: openServiceProbe(context, network.tls),
+    };
     const plain = listenersOf(network, peerSide);
     const listeners: typeof plain = {
       ...plain,

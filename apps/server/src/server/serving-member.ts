@@ -88,7 +88,7 @@ export async function startServingMember(
   // Before clients are served, so that the cluster can tell them the addresses of this member.
   const published = publish(context, ports, member);
   const authEnabled = applyInitialRootPassword(context, ports, member, published);
-  openGateWhenReady(context, ports.clock, member, gate, published, authEnabled);
+  openGateWhenReady(context, ports, member, gate, published, authEnabled);
   await waitForCluster(ports, Promise.race([gate.opened, member.failed]), signal);
   return { member, rpc, gate, endpoints, ready: authEnabled ?? published };
 }

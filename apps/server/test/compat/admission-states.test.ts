@@ -115,9 +115,12 @@ async function surveyStates(kind: ServerKind) {
 
     await third.stop();
     isolate(third.name);
+    // It would refuse all gRPC connections if it saw that the others serve.
+    for (const other of [leader, second]) other.pause();
     third.launch();
     await reach(third, 'serving');
     const restarted = await survey(third, tokens);
+    for (const other of [leader, second]) other.resume();
     cluster.links.heal();
     await until(async () => (await third.client.auth.authStatus({})).ok);
 

@@ -106,7 +106,7 @@ it.for(['of unknown origin', 'of an earlier restore'])(
     }
 
     for (const server of members) expect(await logs(server, /another cluster identity.*"remote-keys":\d/)).toBe(true);
-    expect(await logs(old, /"state":"other_cluster"/)).toBe(true);
+    expect(await logs(old, /"state":"others_serve"/)).toBe(true);
     const body = JSON.stringify({ key: btoa('key'), serializable: true });
     const response = await fetch(`${old.clientUrl}/v3/kv/range`, { method: 'POST', body });
     expect(await response.text()).toContain(btoa('mistake'));

@@ -81,14 +81,13 @@ export class TlsHandshaker {
     credentials.onChange(() => this.#onCredentialsChanged());
   }
 
-  /** Until `end` resolves, clients that offer both HTTP/1.1 and HTTP/2 get HTTP/1.1. */
-  preferHttp1Until(end: Promise<void>): void {
-    const offer = (protocols: readonly string[]): void => {
-      this.#protocols = protocols;
-      this.#server = this.#createServer();
-    };
-    offer([...new Set(['http/1.1', ...this.#options.protocols])]);
-    void end.then(() => offer(this.#options.protocols));
+  /** Sets whether clients that offer both HTTP/1.1 and HTTP/2 get HTTP/1.1 instead of the configured preference. */
+  preferHttp1(isPreferred: boolean): void {
+    const { protocols } = this.#options;
+    const offered = isPreferred ? [...new Set(['http/1.1', ...protocols])] : protocols;
+    if (offered[0] === this.#protocols[0]) return;
+    this.#protocols = offered;
+    this.#server = this.#createServer();
   }
 
   /** Resolves when replaced files are in use. @see CredentialReloader.refresh */
@@ -128,8 +127,10 @@ export class TlsHandshaker {
   }
 
   /** `tls.connect`, with the certificate policy applied to the server. */
-  connect(options: ConnectionOptions): TLSSocket {
-    const { verifyServers } = this.#options;
+  connect(
+    options: ConnectionOptions,
+    { verifyServers }: Pick<TlsHandshakerOptions, 'verifyServers'> = this.#options,
+  ): TLSSocket {
     // The caller needs its socket now. If the server rejects a certificate that was just replaced, the next attempt succeeds.
     void this.refresh();
     const secure = connect({

@@ -37,7 +37,8 @@ export function metricsFacts(url: string, text: string): ServerFacts | undefined
       name: label('alarm_type'),
     })),
     trouble: active('kontiki_server_trouble').map(({ label }) => label('kind')),
-    waitingState: gate === 'serving' ? undefined : gate,
+    // `others_serve` is the effect of a fault that other facts show, and the member still responds to this program.
+    waitingState: gate === 'serving' || gate === 'others_serve' ? undefined : gate,
     hasInvalidCertificateFiles: hasInvalidFiles,
     certificateState: { expiries, clients },
     version: active('etcd_server_version')[0]?.label('server_version'),
