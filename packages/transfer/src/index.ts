@@ -10,6 +10,7 @@ export { type DeletePlan, planDelete } from './actions/delete.js';
 export { type Move, planMove } from './actions/move.js';
 export type { ActionOptions, Phase, Plan, Step } from './actions/plan.js';
 export { REQUEST_OVERHEAD_BYTES, readLimits, sizeOf } from './actions/plan.js';
+export { checkPrefixQuotas, orderForRoom } from './actions/prefix-quotas.js';
 export { RateBudget } from './actions/rate-budget.js';
 export { isRefusal, isServerError } from './actions/refusals.js';
 export type { ChangedKey } from './actions/review.js';

@@ -5,7 +5,7 @@
  */
 import { type DeepPartial, type kv, rpc } from '@kontiki/proto';
 import { fromLatin1, toLatin1 } from '@kontiki/std';
-import { type PrefixQuota, RateBudget } from '@kontiki/transfer';
+import { checkPrefixQuotas, orderForRoom, type PrefixQuota, RateBudget } from '@kontiki/transfer';
 import { failedWith } from '../session/error-kinds.js';
 import { pagesOf } from '../session/pages.js';
 import type { CallOptions, Session } from '../session/session.js';
@@ -27,6 +27,8 @@ export interface Difference {
   readonly action: 'create' | 'change' | 'delete' | 'skip';
   /** Of the key in the cluster; 0 if there is none. */
   readonly modRevision: number;
+  /** Of the value in the cluster; absent if there is none. */
+  readonly before?: { readonly length: number };
   /** Undefined for a key to delete. */
   readonly wanted: KeyState | undefined;
   /** The lease that it had in the backup, if that has ended. */
@@ -64,12 +66,13 @@ export async function planUndo(
   let unchanged = 0;
   const compare = (key: string, modRevision: number, found?: Contents): void => {
     const state = wanted.get(key);
-    if (state === undefined) return void differences.push({ key, action: 'delete', modRevision, wanted: undefined });
+    const present = { key, modRevision, ...(found && { before: { length: found.value.length } }) };
+    if (state === undefined) return void differences.push({ ...present, action: 'delete', wanted: undefined });
     const hasEnded = ended.has(state.lease);
     const target = hasEnded && endedLeases === 'detach' ? { ...state, lease: 0n } : state;
     if (isSame(found, target)) return void unchanged++;
     const action = hasEnded && endedLeases === 'skip' ? 'skip' : found === undefined ? 'create' : 'change';
-    differences.push({ key, action, modRevision, wanted: target, ...(hasEnded ? { endedLease: state.lease } : {}) });
+    differences.push({ ...present, action, wanted: target, ...(hasEnded ? { endedLease: state.lease } : {}) });
   };
   const absent = new Set(wanted.keys());
   let readAt = revision;
@@ -102,8 +105,25 @@ async function* read(
   yield { revision: revision || header!.revision, kvs };
 }
 
+/**
+ * The differences to write, in order. Puts follow the order of creation, because Kubernetes deletes an object that appears
+ * before its owner. Deletes come last unless a quota needs their room, so that a refused put has cost no current key.
+ *
+ * @throws TransferError if the result would exceed a quota
+ */
+export function orderWrites(differences: readonly Difference[], quotas: readonly PrefixQuota[]): readonly Difference[] {
+  const rankOf = ({ wanted }: Difference): number => wanted?.createRevision ?? Number.MAX_SAFE_INTEGER;
+  const writes = differences
+    .filter(({ action }) => action !== 'skip')
+    .map((difference) => ({ ...difference, value: difference.wanted?.value }))
+    .sort((a, b) => rankOf(a) - rankOf(b));
+  checkPrefixQuotas(writes, quotas);
+  const [, secondBatch] = batchesOf(writes, new RateBudget(quotas));
+  return secondBatch === undefined ? writes : orderForRoom(writes, quotas);
+}
+
 export interface ApplyOptions extends UndoOptions {
-  /** Their rates limit the size of a transaction. */
+  /** The result must fit them, and their rates limit the size of a transaction. */
   readonly quotas?: readonly PrefixQuota[];
   /** Must return the selected keys that were written or deleted after one revision, at least up to another, in latin1. */
   touchedKeys(selectors: readonly KeySelector[], after: number, upTo: number): Promise<ReadonlySet<string>>;
@@ -115,7 +135,7 @@ export interface ApplyOptions extends UndoOptions {
 /**
  * @returns the keys that somebody else has changed since the revision of the plan, and that are left alone, also those that the plan
  * has found equal
- * @throws CallError
+ * @throws CallError; TransferError before the first write
  */
 export async function applyUndo(
   options: ApplyOptions,
@@ -131,9 +151,7 @@ export async function applyUndo(
     !touched.has(key) && shown.get(key)?.modRevision === modRevision && shown.get(key)?.action === action;
   const left = current.differences.filter(({ action }) => action !== 'skip');
   const conflicts = left.filter((difference) => !isAsShown(difference)).map(({ key }) => key);
-  const todo = left.filter(isAsShown);
-  // As they were created: Kubernetes deletes an object that appears before its owner.
-  todo.sort((a, b) => (a.wanted?.createRevision ?? 0) - (b.wanted?.createRevision ?? 0));
+  const todo = orderWrites(left.filter(isAsShown), options.quotas ?? []);
   const granted = new Set<bigint>();
   const write = async (batch: readonly Difference[]): Promise<boolean> =>
     (await session.call(TXN, { compare: batch.map(guardOf), success: batch.map(operationOf) }, limits)).succeeded;

@@ -97,3 +97,41 @@ it('an import that would exceed a quota writes nothing, and imports and restores
   const revisions = (await ctl('get a/k1 --prefix -w json')).match(/"mod_revision":\d+/g);
   expect(new Set(revisions).size).toBeGreaterThan(1);
 });
+
+it('a restore into the cluster makes room first, and deletes nothing if its puts cannot succeed', async () => {
+  await using rig = await RemedyRig.create();
+  const ctl = await startMember(rig, '--nospace-recovery=false');
+  const fill = (prefix: string, count: number, bytes: number) => {
+    const file = `${rig.directory}/keys.json`;
+    const entries = Array.from({ length: count }, (_, i) => [`k${i}`, 'x'.repeat(bytes)]);
+    writeFileSync(file, JSON.stringify(Object.fromEntries(entries)));
+    return ctl(`kv import ${file} --prefix ${prefix}`);
+  };
+  const restore = `backup restore --from ${rig.directory}/backups --prefix a/ --into-cluster`;
+  const dryRun = async () => `${restore} ${/--plan .*/.exec(await ctl(`${restore} --at latest`))![0]}`;
+  await fill('a/lost/', 100, 200);
+  await ctl('put a/grown x');
+  const saved = await ctl('get a/ --prefix');
+  await rig.shell(`kontikictl backup run --once --to ${rig.directory}/backups`);
+  await ctl('del a/lost/ --prefix');
+  await ctl(`put a/grown ${'x'.repeat(15_000)}`);
+  await fill('a/new/', 70, 1);
+  const current = await ctl('get a/ --prefix');
+  const apply = await dryRun();
+
+  const body = JSON.stringify({ action: 'ACTIVATE', alarm: 'NOSPACE', memberID: '1' });
+  await fetch(`${rig.member('m1').clientUrl}/v3/maintenance/alarm`, { method: 'POST', body });
+  await expect(ctl(apply)).rejects.toThrow('space exceeded');
+  expect(await ctl('get a/ --prefix')).toBe(current);
+  await ctl('alarm disarm');
+
+  await ctl('quota set a/ --max-bytes 17000');
+  const refusal = /--max-bytes to at least (\d+).*Nothing was written/s;
+  await expect(dryRun()).rejects.toThrow(refusal);
+  const [, needed] = refusal.exec(await ctl(apply).catch(String))!;
+  expect(await ctl('get a/ --prefix')).toBe(current);
+
+  await ctl(`quota set a/ --max-bytes ${needed}`);
+  await ctl(apply);
+  expect(await ctl('get a/ --prefix')).toBe(saved);
+});

@@ -1,11 +1,19 @@
 import { createHash } from 'node:crypto';
 import { fromLatin1, toLatin1 } from '@kontiki/std';
 import { systemClock } from '@kontiki/std/node';
+import { TransferError } from '@kontiki/transfer';
 import { type KeySelector, outermost } from '../../backup/read/key-selection.js';
 import { isRelativePoint } from '../../backup/read/point.js';
 import { type KeyState, readKeys } from '../../backup/read/prefix-state.js';
 import { findTouchedKeys } from '../../backup/touched-keys.js';
-import { applyUndo, type Difference, type EndedLeases, planUndo, type UndoPlan } from '../../backup/undo.js';
+import {
+  applyUndo,
+  type Difference,
+  type EndedLeases,
+  orderWrites,
+  planUndo,
+  type UndoPlan,
+} from '../../backup/undo.js';
 import type { Invocation } from '../../command-line/command.js';
 import { badArguments, Exit, ExitCode } from '../../exit.js';
 import { openProgress } from '../../progress.js';
@@ -74,7 +82,13 @@ export async function restoreIntoCluster(invocation: Invocation): Promise<void> 
     if (clusterId !== point.full.clusterId)
       line(`The backup is of cluster ${point.full.clusterId}, and this one is ${clusterId}`);
     if (count === 0 && isDryRun) return line('There is nothing to write');
+    const quotas = await listQuotas(session, limited);
     if (isDryRun) {
+      try {
+        orderWrites(plan.differences, quotas);
+      } catch (error) {
+        exitForWrite(error as Error);
+      }
       const at = `--at ${point.revision}${point.chain > 1 ? ` --chain ${point.chain}` : ''}`;
       return line(
         `Nothing was written. To write it, repeat the command with --plan ${planId} ${at} --apply ${plan.revision}`,
@@ -82,15 +96,10 @@ export async function restoreIntoCluster(invocation: Invocation): Promise<void> 
     }
     const bar = await openProgress(host, 'write');
     const touchedKeys = findTouchedKeys.bind(undefined, session, systemClock);
-    const quotas = await listQuotas(session, limited);
     const writing = { ...options, quotas, limits: withRateDelay(limited, quotas) };
     const conflicts = await applyUndo({ ...writing, ttlOf, touchedKeys, onProgress: bar.update }, wanted, plan)
       .finally(() => bar.close())
-      .catch((error: Error) => {
-        throw new Exit(ExitCode.Error, `${error.message}: a part may be written; the same command continues`, {
-          cause: error,
-        });
-      });
+      .catch(exitForWrite);
     for (const key of conflicts) line(`changed meanwhile  ${shown(key)}`);
     const planned = plan.differences.flatMap(({ key, action }) => (action === 'skip' ? [] : key));
     const total = new Set([...planned, ...conflicts]).size;
@@ -103,6 +112,12 @@ export async function restoreIntoCluster(invocation: Invocation): Promise<void> 
       `${conflicts.length} of the keys were changed after revision ${plan.revision}: ${remedy}`,
     );
   });
+}
+
+function exitForWrite(cause: Error): never {
+  const outcome =
+    cause instanceof TransferError ? '. Nothing was written' : ': a part may be written; the same command continues';
+  throw new Exit(ExitCode.Error, cause.message + outcome, { cause });
 }
 
 /** A checksum of all that a plan is made from. */
