@@ -49,6 +49,12 @@ function project(test: NonNullable<TestProjectInlineConfiguration['test']>): Tes
       testTimeout: 600_000,
       hookTimeout: 300_000,
       ...test,
+      // Node parses extra CA certificates at every start, and only package managers need them: see `registryEnvironment`.
+      env: {
+        NODE_EXTRA_CA_CERTS: '',
+        KONTIKI_REGISTRY_CA_CERTS: process.env['NODE_EXTRA_CA_CERTS'] ?? '',
+        ...test.env,
+      },
       exclude: ['**/node_modules/**', ...(test.exclude ?? [])],
     },
   };

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { repositoryRoot } from '@kontiki-tools/harness';
+import { registryEnvironment, repositoryRoot } from '@kontiki-tools/harness';
 
 /** The pnpm that `npm test` installed. */
 const PNPM = join(repositoryRoot, '.setup', 'node_modules', '.bin', 'pnpm');
@@ -22,7 +22,7 @@ export class Installation {
   readonly #env: NodeJS.ProcessEnv;
 
   /** Makes an empty one. @param env  for npm */
-  constructor(env: NodeJS.ProcessEnv = process.env) {
+  constructor(env: NodeJS.ProcessEnv = registryEnvironment()) {
     this.#env = env;
     mkdirSync(this.folder);
     writeFileSync(join(this.folder, 'package.json'), '{ "private": true }\n');

@@ -5,3 +5,9 @@
 export function localEnvironment(): NodeJS.ProcessEnv {
   return { ...process.env, NODE_EXTRA_CA_CERTS: undefined };
 }
+
+/** The environment for a package manager. It restores the extra CA certificates, which `vitest.config.ts` hides. */
+export function registryEnvironment(): NodeJS.ProcessEnv {
+  const { env } = process;
+  return { ...env, NODE_EXTRA_CA_CERTS: env['NODE_EXTRA_CA_CERTS'] || env['KONTIKI_REGISTRY_CA_CERTS'] };
+}

@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { repositoryRoot } from './binaries.js';
+import { registryEnvironment } from './local-environment.js';
 
 /** A Node binary other than that of this process. */
 export interface NodeBinary {
@@ -32,6 +33,7 @@ function fetchNode(version: string): string {
   const options = ['--no-save', '--no-audit', '--no-fund', '--ignore-scripts', '--loglevel=error'];
   const { status, stderr } = spawnSync('npm', ['install', '--prefix', folder, ...options, `${name}@${version}`], {
     encoding: 'utf8',
+    env: registryEnvironment(),
   });
   if (status !== 0) throw new Error(`npm has no ${name}@${version}:\n${stderr}`);
   return path;

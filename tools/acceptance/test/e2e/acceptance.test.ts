@@ -1,4 +1,11 @@
-import { findEtcd, findEtcdctl, nodeBinary, repositoryRoot, type ServerProcess } from '@kontiki-tools/harness';
+import {
+  findEtcd,
+  findEtcdctl,
+  IS_THOROUGH,
+  nodeBinary,
+  repositoryRoot,
+  type ServerProcess,
+} from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { checkBundles, MEMBER_SAMPLE } from '../../src/bundle.js';
 import { Installation } from '../../src/installation.js';
@@ -29,7 +36,7 @@ beforeAll(() => {
 }, 600_000);
 afterAll(() => installed?.dispose());
 
-describe.each(['20', '22', '24'])('on Node %s', (version) => {
+describe.each(IS_THOROUGH ? ['20', '22', '24'] : ['20', '24'])('on Node %s', (version) => {
   let server: ServerProcess;
   beforeAll(async () => {
     server = await startInstalled({ kontikid: kontikid(), node: nodeBinary(version).path });

@@ -1,7 +1,7 @@
 /** The runbooks for backups and for limits on the data. The tests share one member, and run in order. */
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { type ClusterMember, ok, SmallDisk } from '@kontiki-tools/harness';
+import { type ClusterMember, IS_THOROUGH, ok, SmallDisk } from '@kontiki-tools/harness';
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { findProgram } from '../../src/programs.js';
 import { AlertRig, PATIENCE } from './alert-rig.js';
@@ -114,6 +114,9 @@ describe.skipIf(prometheus === undefined || process.platform !== 'linux')('the r
       await member.process.startAgain();
     });
   });
+
+  // The remaining runbooks are about limits, which put no data at risk.
+  if (!IS_THOROUGH) return;
 
   it('a prefix is full', async () => {
     const alert = 'KontikiPrefixQuotaNearlyFull';

@@ -3,7 +3,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { nodeBinary, repositoryRoot } from '@kontiki-tools/harness';
+import { IS_THOROUGH, nodeBinary, repositoryRoot } from '@kontiki-tools/harness';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
 import { startMembers } from '../../src/local-members.js';
@@ -122,7 +122,7 @@ it.skipIf(analyze === undefined).each([...UNITS, 'kontiki-renew.service', 'konti
 );
 
 // `npm run tool -- acceptance:matrix` has the oldest and the newest version, too.
-it.skipIf(!canFilterSystemCalls).each(['20', '22', '24'])(
+it.skipIf(!canFilterSystemCalls).each(IS_THOROUGH ? ['20', '22', '24'] : ['20', '24'])(
   'a member makes no system call that the unit denies, on Node %s',
   (version) => runUnderUnitFilter(join(repositoryRoot, 'bin', 'kontikid'), nodeBinary(version).path),
 );

@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { readRepositoryPages } from '@kontiki-tools/docs';
-import { repositoryRoot } from '@kontiki-tools/harness';
+import { IS_THOROUGH, repositoryRoot } from '@kontiki-tools/harness';
 import { expect, it } from 'vitest';
 import { parseGuide } from '../../src/guides/guide.js';
 import { canCreateMachines, machinesOf } from '../../src/guides/machines.js';
@@ -16,6 +16,21 @@ const timeoutMs = 560_000;
 const WITHOUT_COMMANDS = ['recover-with-helm.md', 'deploy.md'];
 /** It is run as the beginning of another guide, which saves starting a cluster. */
 const SET_UP = 'set-up-a-cluster.md';
+/** Rarer procedures. Guides that recover data or control access are part of every run. */
+const ONLY_THOROUGH = [
+  'change-addresses.md',
+  'disk-full.md',
+  'helm.md',
+  'kubernetes.md',
+  'monitoring.md',
+  'move-in-from-etcd.md',
+  'move-out-to-etcd.md',
+  'proxies.md',
+  'read-replicas.md',
+  'upgrade-to-0.2.0.md',
+  'upgrade-to-0.3.0.md',
+  'upgrade-to-0.4.0.md',
+];
 
 /** Pages with terminal sessions, which use the server that the first one starts. */
 const SESSIONS = [
@@ -45,6 +60,7 @@ it('the guides that have no test of their own have no untested commands', () => 
 });
 
 for (const name of [...guides, '../five-minutes.md']) {
+  if (!IS_THOROUGH && ONLY_THOROUGH.includes(name)) continue;
   const guide = textOf(name);
   const commands = parseGuide(guide).flatMap((step) => step.commands);
   const missing = [
@@ -67,9 +83,11 @@ function withEtcd(markdown: string, name: string): string {
     .replace(/(replace-ca (?:start|finish).*\n)copy /g, '$1restart ');
 }
 
-it.skipIf([...missingPrograms('etcd', programs), ...noMachines].length > 0)('tls.md with etcd as the server', () =>
-  runGuide(join(folder, 'tls.md'), { timeoutMs, edit: withEtcd }),
-);
+if (IS_THOROUGH) {
+  it.skipIf([...missingPrograms('etcd', programs), ...noMachines].length > 0)('tls.md with etcd as the server', () =>
+    runGuide(join(folder, 'tls.md'), { timeoutMs, edit: withEtcd }),
+  );
+}
 
 it('every page with a terminal session is in the list', () => {
   const pages = readRepositoryPages(repositoryRoot).filter(({ markdown }) => markdown.includes('```console\n'));

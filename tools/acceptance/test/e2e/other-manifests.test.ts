@@ -13,7 +13,7 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { findKubernetes } from '@kontiki-tools/harness';
+import { findKubernetes, IS_THOROUGH } from '@kontiki-tools/harness';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { type ContainerOptions, UnpackedImage } from '../../src/unpacked-image.js';
@@ -41,73 +41,75 @@ describe.skipIf(!isSupported)('the image', () => {
     rmSync(folder, { recursive: true, force: true });
   });
 
-  it.skipIf(kubernetes === undefined)("runs kubeadm's static pod with the target etcd", async () => {
-    const network = await createNetwork('address add 10.0.0.1/32 dev lo');
-    const { spec } = runKubeadm(network);
-    const [{ command, volumeMounts, ports, startupProbe, livenessProbe, readinessProbe, securityContext }] =
-      spec.containers;
-    expect([spec.securityContext.runAsUser, securityContext]).toEqual([undefined, undefined]);
-    const mounts = volumeMounts.map(({ mountPath }: Variables) => ({
-      source: join(folder, mountPath!),
-      target: mountPath,
-    }));
-    const refused = image.run(command, {}, { network, mounts });
-    expect(refused).toMatchObject({ status: 1, output: expect.stringMatching(/permission denied.*user that runs/) });
+  if (IS_THOROUGH) {
+    it.skipIf(kubernetes === undefined)("runs kubeadm's static pod with the target etcd", async () => {
+      const network = await createNetwork('address add 10.0.0.1/32 dev lo');
+      const { spec } = runKubeadm(network);
+      const [{ command, volumeMounts, ports, startupProbe, livenessProbe, readinessProbe, securityContext }] =
+        spec.containers;
+      expect([spec.securityContext.runAsUser, securityContext]).toEqual([undefined, undefined]);
+      const mounts = volumeMounts.map(({ mountPath }: Variables) => ({
+        source: join(folder, mountPath!),
+        target: mountPath,
+      }));
+      const refused = image.run(command, {}, { network, mounts });
+      expect(refused).toMatchObject({ status: 1, output: expect.stringMatching(/permission denied.*user that runs/) });
 
-    const pod = { network, mounts, user: image.userOf('etcd') };
-    processes.push(image.start(command, {}, pod));
-    for (const { httpGet } of [startupProbe, livenessProbe, readinessProbe]) {
-      await answers(`http://${httpGet.host}:${ports[0].containerPort}${httpGet.path}`, pod);
-    }
-    const pki = '/etc/kubernetes/pki/etcd';
-    const files = [
-      `--cacert=${pki}/ca.crt`,
-      `--cert=${pki}/healthcheck-client.crt`,
-      `--key=${pki}/healthcheck-client.key`,
-    ];
-    await succeeds(['etcdctl', '--endpoints=https://10.0.0.1:2379', ...files, 'snapshot', 'save', 'backup.db'], pod);
-  });
+      const pod = { network, mounts, user: image.userOf('etcd') };
+      processes.push(image.start(command, {}, pod));
+      for (const { httpGet } of [startupProbe, livenessProbe, readinessProbe]) {
+        await answers(`http://${httpGet.host}:${ports[0].containerPort}${httpGet.path}`, pod);
+      }
+      const pki = '/etc/kubernetes/pki/etcd';
+      const files = [
+        `--cacert=${pki}/ca.crt`,
+        `--cert=${pki}/healthcheck-client.crt`,
+        `--key=${pki}/healthcheck-client.key`,
+      ];
+      await succeeds(['etcdctl', '--endpoints=https://10.0.0.1:2379', ...files, 'snapshot', 'save', 'backup.db'], pod);
+    });
 
-  it("runs the pods of etcd's operator with the target etcd, which grow by a learner", async () => {
-    const second = await createNetwork();
-    const first = await createNetwork(`link add eth0 type veth peer name eth0 netns ${second.split('/')[2]}`);
-    const hostOf = (i: number): string => `store-${i}.store.default.svc.cluster.local`;
-    const [leader, learner] = [first, second].map((network, i): ContainerOptions => {
-      configure(network, `address add 10.0.0.${i + 1}/24 dev eth0`, 'link set eth0 up');
-      return { network, mounts: [{ source: createVolume(0), target: '/var/lib/etcd' }], user: image.userOf('etcd') };
-    }) as [ContainerOptions, ContainerOptions];
-    const containerOf = (i: number): [readonly string[], Variables] => [
-      [
-        ...['/usr/local/bin/etcd', `--name=store-${i}`],
-        ...['--listen-peer-urls=http://0.0.0.0:2380', `--initial-advertise-peer-urls=http://${hostOf(i)}:2380`],
-        ...['--listen-client-urls=http://0.0.0.0:2379', `--advertise-client-urls=http://${hostOf(i)}:2379`],
-      ],
-      {
-        ETCD_DATA_DIR: '/var/lib/etcd',
-        ETCD_INITIAL_CLUSTER: Array.from({ length: i + 1 }, (_, j) => `store-${j}=http://${hostOf(j)}:2380`).join(),
-        ETCD_INITIAL_CLUSTER_STATE: i === 0 ? 'new' : 'existing',
-        // Of a service named etcd, since the operator leaves service links on.
-        ...{ ETCD_PORT: 'tcp://10.96.0.9:2379', ETCD_SERVICE_HOST: '10.96.0.9' },
-      },
-    ];
-    const refused = image.run(...containerOf(0), { network: first, mounts: leader.mounts! });
-    expect(refused).toMatchObject({ status: 1, output: expect.stringMatching(/permission denied.*user that runs/) });
+    it("runs the pods of etcd's operator with the target etcd, which grow by a learner", async () => {
+      const second = await createNetwork();
+      const first = await createNetwork(`link add eth0 type veth peer name eth0 netns ${second.split('/')[2]}`);
+      const hostOf = (i: number): string => `store-${i}.store.default.svc.cluster.local`;
+      const [leader, learner] = [first, second].map((network, i): ContainerOptions => {
+        configure(network, `address add 10.0.0.${i + 1}/24 dev eth0`, 'link set eth0 up');
+        return { network, mounts: [{ source: createVolume(0), target: '/var/lib/etcd' }], user: image.userOf('etcd') };
+      }) as [ContainerOptions, ContainerOptions];
+      const containerOf = (i: number): [readonly string[], Variables] => [
+        [
+          ...['/usr/local/bin/etcd', `--name=store-${i}`],
+          ...['--listen-peer-urls=http://0.0.0.0:2380', `--initial-advertise-peer-urls=http://${hostOf(i)}:2380`],
+          ...['--listen-client-urls=http://0.0.0.0:2379', `--advertise-client-urls=http://${hostOf(i)}:2379`],
+        ],
+        {
+          ETCD_DATA_DIR: '/var/lib/etcd',
+          ETCD_INITIAL_CLUSTER: Array.from({ length: i + 1 }, (_, j) => `store-${j}=http://${hostOf(j)}:2380`).join(),
+          ETCD_INITIAL_CLUSTER_STATE: i === 0 ? 'new' : 'existing',
+          // Of a service named etcd, since the operator leaves service links on.
+          ...{ ETCD_PORT: 'tcp://10.96.0.9:2379', ETCD_SERVICE_HOST: '10.96.0.9' },
+        },
+      ];
+      const refused = image.run(...containerOf(0), { network: first, mounts: leader.mounts! });
+      expect(refused).toMatchObject({ status: 1, output: expect.stringMatching(/permission denied.*user that runs/) });
 
-    // The operator's service publishes the name of a pod only after its start.
-    processes.push(image.start(...containerOf(0), leader));
-    await succeeds(['etcdctl', 'put', 'health', 'good'], leader);
-    image.setHosts(`10.0.0.1 ${hostOf(0)}\n`);
-    const added = await succeeds(
-      ['etcdctl', 'member', 'add', 'store-1', '--learner', `--peer-urls=http://${hostOf(1)}:2380`],
-      leader,
-    );
-    processes.push(image.start(...containerOf(1), learner));
-    await answers('http://127.0.0.1:2379/version', learner);
-    image.setHosts(`127.0.0.1 localhost\n10.0.0.1 ${hostOf(0)}\n10.0.0.2 ${hostOf(1)}\n`);
-    await succeeds(['etcdctl', 'get', 'health', '--consistency=s'], learner);
-    await succeeds(['etcdctl', 'member', 'promote', /Member +(\w+) added/.exec(added)![1]!], leader);
-    expect(await succeeds(['etcdctl', 'get', 'health'], learner)).toBe('health\ngood\n');
-  });
+      // The operator's service publishes the name of a pod only after its start.
+      processes.push(image.start(...containerOf(0), leader));
+      await succeeds(['etcdctl', 'put', 'health', 'good'], leader);
+      image.setHosts(`10.0.0.1 ${hostOf(0)}\n`);
+      const added = await succeeds(
+        ['etcdctl', 'member', 'add', 'store-1', '--learner', `--peer-urls=http://${hostOf(1)}:2380`],
+        leader,
+      );
+      processes.push(image.start(...containerOf(1), learner));
+      await answers('http://127.0.0.1:2379/version', learner);
+      image.setHosts(`127.0.0.1 localhost\n10.0.0.1 ${hostOf(0)}\n10.0.0.2 ${hostOf(1)}\n`);
+      await succeeds(['etcdctl', 'get', 'health', '--consistency=s'], learner);
+      await succeeds(['etcdctl', 'member', 'promote', /Member +(\w+) added/.exec(added)![1]!], leader);
+      expect(await succeeds(['etcdctl', 'get', 'health'], learner)).toBe('health\ngood\n');
+    });
+  }
 
   describe("with the settings of Bitnami's image", () => {
     const DATA = { ETCD_DATA_DIR: '/bitnami/etcd/data' };

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { SeededRandom } from '@kontiki/std';
-import { Cluster } from '@kontiki-tools/harness';
+import { Cluster, IS_THOROUGH } from '@kontiki-tools/harness';
 import { describe, expect, it } from 'vitest';
 import { runClients } from '../../src/clients/run.js';
 import { Load } from '../../src/load/load.js';
@@ -32,35 +32,37 @@ describe('the client', () => {
   });
 });
 
-describe('a member that loses its writes', () => {
-  it('is detected', async (context) => {
-    needs('kontiki', context);
-    const cluster = await Cluster.start({ size: 1, kind: 'kontiki' });
-    const load = new Load(cluster, new SeededRandom(seed), await startingPoint(cluster), { leases: false });
-    try {
-      const member = cluster.members[0]!;
-      load.start();
-      await sleep(500);
-      await member.kill();
-      const copy = join(cluster.directory, 'copy');
-      cpSync(member.process.dataDirectory, copy, { recursive: true, filter: (path) => !statSync(path).isSocket() });
-      cluster.restart(member);
-      await member.process.ready();
-      const before = load.record.count('acked');
-      while (load.record.count('acked') < before + 30) await sleep(20);
-      await member.kill();
-      await load.pause();
-      member.wipe();
-      cpSync(copy, member.process.dataDirectory, { recursive: true });
-      cluster.restart(member);
-      const { violations } = await verify(cluster, load);
-      expect(violations.map(({ rule }) => rule)).toContain('lost');
-    } finally {
-      await load.close();
-      await cluster.dispose();
-    }
+if (IS_THOROUGH) {
+  describe('a member that loses its writes', () => {
+    it('is detected', async (context) => {
+      needs('kontiki', context);
+      const cluster = await Cluster.start({ size: 1, kind: 'kontiki' });
+      const load = new Load(cluster, new SeededRandom(seed), await startingPoint(cluster), { leases: false });
+      try {
+        const member = cluster.members[0]!;
+        load.start();
+        await sleep(500);
+        await member.kill();
+        const copy = join(cluster.directory, 'copy');
+        cpSync(member.process.dataDirectory, copy, { recursive: true, filter: (path) => !statSync(path).isSocket() });
+        cluster.restart(member);
+        await member.process.ready();
+        const before = load.record.count('acked');
+        while (load.record.count('acked') < before + 30) await sleep(20);
+        await member.kill();
+        await load.pause();
+        member.wipe();
+        cpSync(copy, member.process.dataDirectory, { recursive: true });
+        cluster.restart(member);
+        const { violations } = await verify(cluster, load);
+        expect(violations.map(({ rule }) => rule)).toContain('lost');
+      } finally {
+        await load.close();
+        await cluster.dispose();
+      }
+    });
   });
-});
+}
 
 describe('a cluster in a directory', () => {
   it('restarts with its data, on the same addresses', async (context) => {

@@ -1,6 +1,6 @@
 import { cpSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { findEtcd, findKontiki } from '@kontiki-tools/harness';
+import { findEtcd, findKontiki, IS_THOROUGH } from '@kontiki-tools/harness';
 import { describe, expect, it } from 'vitest';
 import { crashRun } from '../../src/crash/run.js';
 
@@ -20,6 +20,9 @@ describe('a server that is killed under load and restarted, five times', () => {
     expect(crashes).toBeGreaterThanOrEqual(rounds);
     expect(acked).toBeGreaterThanOrEqual(rounds * 10);
   });
+
+  // The remaining tests check the checker.
+  if (!IS_THOROUGH) return;
 
   it('etcd passes too: the checks are not too strict', async (context) => {
     if (findEtcd() === undefined) {

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { findKontiki, repositoryRoot, Volume } from '@kontiki-tools/harness';
+import { findKontiki, IS_THOROUGH, repositoryRoot, Volume } from '@kontiki-tools/harness';
 import { describe, expect, it } from 'vitest';
 
 const lack = findKontiki() === undefined ? 'the built server' : Volume.lacks('ext4');
@@ -23,6 +23,9 @@ describe.skipIf(lack !== undefined)('power cuts on ext4', () => {
     expect(code, output).toBe(0);
     expect(output).toMatch(/[2-9] of them power cuts/);
   });
+
+  // The remaining test checks the checker.
+  if (!IS_THOROUGH) return;
 
   it('lose writes of a server that does not sync', async () => {
     // A cut loses nothing if the kernel happens to have written the pages back just before it.
