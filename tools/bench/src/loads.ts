@@ -5,7 +5,6 @@ import { ctlGet } from './loads/ctl-get.js';
 import { emptyMember } from './loads/empty-member.js';
 import { failOver } from './loads/fail-over.js';
 import { fanOut } from './loads/fan-out.js';
-import { farLeader } from './loads/far-leader.js';
 import { h2loadLoad } from './loads/h2load-load.js';
 import { KUBERNETES_CLUSTERS, kubernetesTraffic } from './loads/kubernetes-traffic.js';
 import { largeStore } from './loads/large-store.js';
@@ -27,7 +26,6 @@ export const loads: readonly Load[] = [
   ...[false, true].flatMap((hasTls) => KUBERNETES_CLUSTERS.map((cluster) => kubernetesTraffic(cluster, hasTls))),
   failOver,
   restarts,
-  farLeader,
   ...[2, 10, 40].map((roundTripMs) => acrossZones(roundTripMs, 3)),
   acrossZones(10, 5),
   ...KUBERNETES_CLUSTERS.filter(({ members }) => members === 3).map(trafficAcrossZones),
