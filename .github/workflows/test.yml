@@ -51,7 +51,8 @@ jobs:
         with: { node-version: 24 }
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
         with:
-          go-version-file: tools/setup/etcd/3.7/go.mod
+          # The module that needs the newest Go. The installers do not let Go download another toolchain.
+          go-version-file: tools/acceptance/manifests/go.mod
           cache-dependency-path: "**/go.sum"
       - name: Install micromamba and the system programs, and allow user namespaces
         run: |
@@ -60,5 +61,7 @@ jobs:
           sudo apt-get update
           sudo apt-get install --yes default-jdk-headless e2fsprogs iproute2 libseccomp2 python3-venv xfsprogs
           sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+      # In a user namespace, root has no special access to the runner's home, which contains the checkout.
+      - run: chmod o+rx "$HOME"
       # Tests with mounts and network namespaces need root.
       - run: sudo --preserve-env env "PATH=$PATH" KONTIKI_THOROUGH=1 ${{ matrix.command }}
