@@ -86,6 +86,10 @@ export async function openLocalMember(options: ServerOptions, dependencies: Memb
       void Promise.race([liveFiles.check(), pause(clock, LOST_LOCK_CHECK_MS)]).then(() => end(error));
     },
   };
+  const startDelays = dependencies.diskWatchdog?.logStartDelays(
+    dependencies.clock,
+    dependencies.logger('node/trouble'),
+  );
   try {
     // First, because loading the index makes garbage too.
     const memory = guardMemory(context);
@@ -151,7 +155,9 @@ export async function openLocalMember(options: ServerOptions, dependencies: Memb
       stop,
     };
   } catch (error) {
-    return stopSteps.abort(error);
+    return await stopSteps.abort(error);
+  } finally {
+    startDelays?.cancel();
   }
 }
 

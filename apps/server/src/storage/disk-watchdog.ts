@@ -1,4 +1,4 @@
-import type { Clock, File, FileSystem, Timer } from '@kontiki/std';
+import type { Clock, File, FileSystem, Logger, Timer } from '@kontiki/std';
 import type { Trouble } from '../observability/trouble.js';
 
 export interface DiskWatchdogOptions {
@@ -21,6 +21,7 @@ const MIN_STALL_MS = 1000;
 const OTHER_FILES_FACTOR = 5;
 /** The trouble ends so many limits after the last stall: a disk that recovers for moments gets no leader back. */
 const RECOVERY_FACTOR = 3;
+const START_CHECK_MS = 5000;
 
 /**
  * Makes an operation on a file that does not end the trouble `disk_stall`. It counts ticks instead of time, so a process
@@ -42,7 +43,7 @@ export class DiskWatchdog {
     return {
       makeDirectory: (directory) => this.#track('mkdir', directory, fileSystem.makeDirectory(directory)),
       exists: (path) => this.#track('access', path, fileSystem.exists(path)),
-      lock: (directory) => fileSystem.lock(directory),
+      lock: (directory) => this.#track('lock', directory, fileSystem.lock(directory)),
       open: async (path, mode, options) =>
         this.#watchFile(await this.#track('open', path, fileSystem.open(path, mode, options))),
       list: (directory) => this.#track('readdir', directory, fileSystem.list(directory)),
@@ -60,6 +61,23 @@ export class DiskWatchdog {
   get isOnlyDatabaseHanging(): boolean {
     const hanging = [...this.#pending].filter(({ path, ticks }) => ticks > this.#limitTicksOf(path));
     return hanging.length > 0 && !hanging.some(({ path }) => path.startsWith(this.#logDirectory));
+  }
+
+  /** Logs the operation that delays the member's start, until the timer is cancelled. It begins no trouble. */
+  logStartDelays(clock: Clock, logger: Logger): Timer {
+    let previous: Operation | undefined;
+    let waitedMs = 0;
+    return clock.every(START_CHECK_MS, () => {
+      const [oldest] = this.#pending;
+      waitedMs = oldest === previous ? waitedMs + START_CHECK_MS : 0;
+      previous = oldest;
+      if (oldest === undefined || waitedMs === 0) return;
+      logger.warn('the start is waiting for the disk; check the volume and the kernel log', {
+        operation: oldest.name,
+        path: oldest.path,
+        'waited-at-least': `${waitedMs / 1000}s`,
+      });
+    });
   }
 
   /** Reports stalls until the timer is cancelled. */

@@ -272,3 +272,37 @@ scenario('a member whose database hangs while its log does not keeps a limited a
     expect(replica.running.consensus.revision()).toBe(leader.running.consensus.revision()),
   );
 });
+
+for (const [kind, operation] of [
+  ['lock', 'lock'],
+  ['syncDirectory', 'fsync'],
+]) {
+  scenario(`a start logs that it waits for ${operation}, and continues afterwards`, async () => {
+    const [member] = await startVoters(1);
+    const warnings = (): readonly string[] => member.log.filter((line) => line.includes('the start is waiting'));
+    await member.stop();
+    const resumed = new Deferred<void>();
+    let stalledPath = '';
+    member.onDisk = (each) => {
+      if (each.kind !== kind) return;
+      stalledPath ||= each.path;
+      return resumed.promise;
+    };
+    member.start();
+    await cluster.time.sleep(30_000);
+    expect(warnings().length).toBeGreaterThan(1);
+    expect(warnings()[0]).toContain(operation);
+    expect(warnings()[0]).toContain(stalledPath);
+
+    resumed.resolve();
+    await cluster.eventually(() => member.running);
+    expect(troubleOf(member)).toEqual([]);
+    await acceptsWrites(member);
+
+    const duringStart = warnings();
+    member.onDisk = () => cluster.time.sleep(20_000);
+    member.put('key', VALUE).catch(() => {});
+    await cluster.time.sleep(19_000);
+    expect(warnings()).toEqual(duringStart);
+  });
+}
