@@ -27,6 +27,19 @@ it.each([
   }),
 );
 
+it('a batch of renewals confirms the leader only if its sender has the same term', () =>
+  SimulatedCluster.run(async (cluster) => {
+    const [leader, follower] = await cluster.bootstrap(3);
+    const { consensus, renewals } = leader.running;
+    await consensus.leaseGrant({ ID: LEASE, TTL: 60 });
+    leader.lostTypes = ['heartbeatReply'];
+    const id = follower.running.consensus.memberId;
+    const batches = [-1, 0, 1].map((offset) =>
+      soon(cluster, renewals.renewBatchAsLeader([LEASE], undefined, { id, term: consensus.term() + offset })),
+    );
+    expect(await Promise.all(batches)).toEqual(['waits', [60], 'waits']);
+  }));
+
 it.each([
   [[], 'waits'],
   [['--feature-gates=AllAlpha=true,SetMemberLocalAddr=false'], 'waits'],

@@ -6,6 +6,7 @@ import { connect } from 'node:http2';
 import { request } from 'node:https';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { json } from 'node:stream/consumers';
 import { election, health, lock, rpc } from '@kontiki/proto';
 import { Authority, Client, type ClientTls, freePorts, type Identity, type Reply } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -92,6 +93,19 @@ describe('a certificate', () => {
     expect(await list({ 'grpcgateway-accept': '*/*' })).toBe(ANONYMOUS);
     holder.close();
   });
+});
+
+it('the self-report shows warnings and settings only to administrators', async () => {
+  const tls = showing(await authority.issue());
+  const partsFor = async (user: Somebody): Promise<readonly string[]> => {
+    const headers = { authorization: shown[user].metadata!['token']! };
+    const url = `https://127.0.0.1:${ports[1]}/self-report`;
+    const [response] = await once(request(url, { ...tls, headers, agent: false }).end(), 'response');
+    const report = (await json(response)) as object;
+    return ['id', 'warnings', 'settings', 'comparableSettings'].filter((part) => part in report);
+  };
+  expect(await partsFor('root')).toEqual(['id', 'warnings', 'settings', 'comparableSettings']);
+  expect(await partsFor('both')).toEqual(['id']);
 });
 
 it('a form of another site cannot write with the client certificate of the browser', async () => {

@@ -30,6 +30,7 @@ async function connect(machine: Machine, name?: string) {
   const keyOf = (length: number): Uint8Array => Buffer.from(`${name}/`.padEnd(length));
   return {
     ...{ call, stream, next },
+    keepAlive: () => channel.stream(LEASE.leaseKeepAlive.path, { metadata }),
     grant: async () => (await call(LEASE.leaseGrant, { TTL: 3600 })).ID,
     put: () => call(rpc.KVDefinition.methods.put, { key: keyOf(0) }),
     watch: (length = 0) => ask({ requestUnion: { $case: 'createRequest', value: { key: keyOf(length) } } }),
@@ -78,6 +79,21 @@ it('all members refuse only the user who leaks leases, until they are revoked', 
     }
     await Promise.all(ids.map((ID) => a.call(LEASE.leaseRevoke, { ID })));
     await Promise.all([a.grant(), a.put()]);
+  }));
+
+it('a user holds nothing after their leases and streams have ended', () =>
+  SimulatedCluster.run(async (cluster) => {
+    const [machine] = await share(cluster, 1, '--memory-budget=128MiB');
+    const a = await connect(machine, 'a');
+    const [ID, renewals] = [await a.grant(), a.keepAlive()];
+    renewals.send(rpc.LeaseKeepAliveRequest.encode({ ID }).finish());
+    await renewals.receive();
+    a.stream.cancel();
+    await a.call(LEASE.leaseRevoke, { ID });
+    expect(machine.running.holdings.of('a')).toMatchObject({ leases: 0, memoryBytes: HOLDING_COSTS.stream });
+    renewals.cancel();
+    await pause(cluster.time.clock, 100);
+    expect(machine.running.holdings.of('a')).toBeUndefined();
   }));
 
 it('a leak is stopped again after a restart, and a larger database admits more', () =>
