@@ -12,6 +12,7 @@ it.each([
   [block('curl http://localhost/health?serializable=true'), 2, 'matches no file'],
   [block('helm install --set hosts[0]=a'), 2, 'matches no file'],
   [block('[ a == b ]'), 2, 'begins with "="'],
+  [block('until kontikictl endpoint health; do sleep 1; done'), 2, 'may never end'],
   [block('status=1'), 2, 'reserves'],
   [block('scp file "$host:target"'), 2, 'modifier'],
   [block(`echo \${hosts[0]}`), 2, 'arrays begin'],

@@ -5,6 +5,9 @@ import { freePorts } from '@kontiki-tools/harness';
 import { expect, it } from 'vitest';
 import { PATIENCE, RemedyRig } from '../remedy-rig.js';
 
+/** The guides' function, for a shell other than bash. */
+const RETRY = 'retry() { for try in $(seq 300); do "$@" && return; sleep 1; done; return 1; }\n';
+
 /** The shell blocks of a section. */
 function commandsOf(page: string, heading: string): string {
   const text = readFileSync(new URL(`../../../../docs/${page}`, import.meta.url), 'utf8');
@@ -128,7 +131,7 @@ it('the runbook of KontikiQuotaNearlyUsed frees the space, and keeps the current
   rig.plan('m1');
   await rig.start(['m1'], `--quota-backend-bytes=${quota}`);
   while ((await share()) <= 0.8) await rig.ctl('m1', 'put', 'large', value);
-  await rig.shell(commandsOf('guides/disk-full.md', 'The quota is reached'));
+  await rig.shell(RETRY + commandsOf('guides/disk-full.md', 'The quota is reached'));
   await expect.poll(share).toBeLessThan(0.5);
   expect(await rig.ctl('m1', 'get', 'large')).toContain(value);
 });

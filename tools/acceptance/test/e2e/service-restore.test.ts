@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { Runbook } from './alert-rig.js';
 
-const STUBS = 'on() { sh -c "$2"; }; stop() { :; }; start() { echo "$1"; }; kontikictl() { :; }';
+const STUBS = 'on() { sh -c "$2"; }; stop() { :; }; start() { echo "$1"; }; retry() { :; }; kontikictl() { :; }';
 
 it.skipIf(process.platform !== 'linux')('a restore keeps old data, and starts no member without restored data', () => {
   const cwd = mkdtempSync(join(tmpdir(), 'kontiki-unit-'));
