@@ -3,15 +3,26 @@
 // Node's modules, because it runs in a new clone. See docs/internals/build.md.
 //
 //   node tools/setup/setup.mjs STAGE [COMMAND...]
-import { spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { once } from 'node:events';
+import { existsSync, mkdirSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
+import { text } from 'node:stream/consumers';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 
-/** The options of `pnpm install`, from the fewest dependencies to all. */
+/**
+ * The options of `pnpm install`, from the fewest dependencies to all. They filter by name, because pnpm makes a path
+ * absolute and then reads it as a pattern, which matches nothing in a folder such as `kontiki (1)`.
+ */
 const INSTALLS = {
-  product: ['--prod', '--filter=./packages/*', '--filter=./apps/*', '--filter=@kontiki-tools/build'],
+  product: [
+    '--prod',
+    '--filter=@kontiki/*',
+    '--filter=kontiki',
+    '--filter=kontikictl',
+    '--filter=@kontiki-tools/build',
+  ],
   tools: ['--filter=!@kontiki-tools/runtimes'],
   all: [],
 };
@@ -24,6 +35,11 @@ const STAGES = {
   built: { install: 'tools', build: [] },
   all: { install: 'all', build: [] },
 };
+
+const PARENT_CHECK_MS = 200;
+
+/** @type {import('node:child_process').ChildProcess | undefined} */
+let child;
 
 const [major, minor] = process.versions.node.split('.').map(Number);
 if (major < 20 || major === 21 || (major === 20 && minor < 19) || (major === 22 && minor < 12)) {
@@ -38,24 +54,39 @@ if (process.env.npm_lifecycle_event === 'prepare') {
   forgetCallingNpm();
 }
 process.chdir(fileURLToPath(new URL('../..', import.meta.url)));
+checkPath([delimiter], 'PATH cannot name the build tools');
+if (program === 'vitest') checkPath(['#', '?', '%'], 'Vitest cannot load tests');
 const programs = ['.setup', '.'].map((folder) => join(process.cwd(), folder, 'node_modules', '.bin'));
 process.env.PATH = [...programs, process.env.PATH].join(delimiter);
 process.env.TURBO_TELEMETRY_DISABLED = '1';
 process.env.DO_NOT_TRACK = '1';
 process.env.npm_config_update_notifier = 'false';
 
-installPnpm();
-installDependencies(install);
+if (process.env.npm_lifecycle_event !== undefined) stopWithParent();
+await installPnpm();
+await installDependencies(install);
 if (build !== undefined) {
   console.log('Building ...');
-  run('turbo', ['run', 'build', '--concurrency=10', '--output-logs=errors-only', ...build], 'pipe');
+  await run('turbo', ['run', 'build', '--concurrency=10', '--output-logs=errors-only', ...build], 'pipe');
 }
 if (program?.startsWith('bin/')) {
-  // In this process, which is the one that npm passes signals on to.
+  // In this process, so that signals reach the program.
   process.argv = [process.execPath, program, ...args];
   await import(pathToFileURL(program).href);
 } else if (program !== undefined) {
-  run(program, args);
+  await run(program, args);
+}
+
+/** Exits if the path of the checkout contains one of these characters. */
+function checkPath(characters, problem) {
+  const found = characters
+    .filter((character) => process.cwd().includes(character))
+    .map((character) => `"${character}"`);
+  if (found.length === 0) return;
+  fail(
+    `${problem} in ${process.cwd()}, because that path contains ${found.join(' and ')}. ` +
+      'Rename or move the folder, and run the command again.',
+  );
 }
 
 /** Options such as --global are for the npm that runs this. Only how to reach the registry also applies here. */
@@ -66,32 +97,62 @@ function forgetCallingNpm() {
   }
 }
 
-/** Installs the pinned version of pnpm into `.setup`, through npm. */
-function installPnpm() {
-  const wanted = JSON.parse(read('package.json')).packageManager;
-  if (wanted === `pnpm@${JSON.parse(read('.setup/node_modules/pnpm/package.json') || '{}').version}`) return;
-  console.log('Installing pnpm into .setup ...');
-  mkdirSync('.setup', { recursive: true });
-  writeFileSync('.setup/package.json', '{ "private": true }\n');
-  run('npm', ['install', '--prefix', '.setup', '--no-audit', '--no-fund', '--loglevel=error', wanted]);
+/**
+ * npm passes SIGTERM only to the shell that runs its script, and some shells exit without passing it on. The script
+ * cannot use `exec`, which cmd.exe lacks.
+ */
+function stopWithParent() {
+  const parent = process.ppid;
+  let checksWithoutParent = 0;
+  const timer = setInterval(() => {
+    // By the second check, a SIGHUP that has ended the parent has arrived here too.
+    if (process.ppid === parent || ++checksWithoutParent < 2) return;
+    clearInterval(timer);
+    child?.kill('SIGTERM');
+    process.kill(process.pid, 'SIGTERM');
+  }, PARENT_CHECK_MS).unref();
+  // Under `nohup`, a hangup ends npm, but the member continues.
+  process.once('SIGHUP', () => {
+    clearInterval(timer);
+    if (process.listenerCount('SIGHUP') === 0) process.kill(process.pid, 'SIGTERM');
+  });
 }
 
-/** Installs dependencies if the lockfile or a manifest has changed, or if fewer are there than are needed. */
-function installDependencies(needed) {
+/** Installs the pinned version of pnpm into `.setup`, through npm. */
+async function installPnpm() {
+  const stampFile = '.setup/node_modules/.kontiki-installed';
+  const wanted = JSON.parse(read('package.json')).packageManager;
+  if (read(stampFile) === wanted) return;
+  console.log('Installing pnpm into .setup ...');
+  // npm would accept a package that was only partly unpacked.
+  for (const path of [stampFile, '.setup/node_modules', '.setup/package-lock.json']) remove(path);
+  mkdirSync('.setup', { recursive: true });
+  writeFileSync('.setup/package.json', '{ "private": true }\n');
+  await run('npm', ['install', '--prefix', '.setup', '--no-audit', '--no-fund', '--loglevel=error', wanted]);
+  writeFileSync(stampFile, wanted);
+}
+
+/** Installs dependencies unless a complete installation in this folder matches the manifests and has all that are needed. */
+async function installDependencies(needed) {
   const stampFile = 'node_modules/.kontiki-installed';
-  // `npm install` leaves links to dist/git there, under the names of our packages, and pnpm would keep them.
-  if (existsSync('node_modules/.package-lock.json')) rmSync('node_modules', { recursive: true });
-  // Without a stamp, someone may have run pnpm directly.
-  const [hash, present = existsSync('node_modules/.modules.yaml') ? 'tools' : needed] = read(stampFile).split(' ');
+  const [hash, present = needed, location] = read(stampFile).split(' ');
   const levels = Object.keys(INSTALLS);
-  // What was there before stays there.
-  const level = levels[Math.max(levels.indexOf(needed), levels.indexOf(present))];
-  if (hash === manifestsHash() && present === level) return;
+  // What was there before stays there. Without a stamp, someone may have run pnpm directly.
+  const kept = hash === '' && existsSync('node_modules/.modules.yaml') ? 'tools' : present;
+  const level = levels[Math.max(levels.indexOf(needed), levels.indexOf(kept))];
+  // pnpm writes absolute paths into the scripts of `.bin`, and on Windows into its links.
+  const here = hashOf([realpathSync.native('.')]);
+  // `npm install` leaves links to dist/git, under the names of our packages, and pnpm would keep them.
+  const isUsable = location === here && !existsSync('node_modules/.package-lock.json');
+  if (isUsable && hash === manifestsHash() && present === level) return;
   console.log('Installing dependencies ...');
+  // If this installation does not finish, the next one starts from scratch.
+  remove(stampFile);
+  if (!isUsable) for (const folder of [...packageFolders(), '.']) remove(join(folder, 'node_modules'));
   // pnpm hoists from among the packages that it adds, so a tool's own TypeScript would replace ours. Without its record
   // of what is installed, it considers all packages.
-  if (present === 'product') rmSync('node_modules/.pnpm/lock.yaml', { force: true });
-  run('pnpm', [
+  if (present === 'product') remove('node_modules/.pnpm/lock.yaml');
+  await run('pnpm', [
     'install',
     process.env.CI ? '--frozen-lockfile' : '--prefer-frozen-lockfile',
     // Replaces what was installed with other settings, without a question.
@@ -99,16 +160,26 @@ function installDependencies(needed) {
     ...(process.stdout.isTTY ? [] : ['--reporter=append-only', '--loglevel=warn']),
     ...INSTALLS[level],
   ]);
-  writeFileSync(stampFile, `${manifestsHash()} ${level}`);
+  writeFileSync(stampFile, `${manifestsHash()} ${level} ${here}`);
+}
+
+function packageFolders() {
+  return ['packages', 'apps', 'tools', 'tools/setup', 'examples']
+    .flatMap((kind) => readdirSync(kind).map((name) => join(kind, name)))
+    .filter((folder) => existsSync(join(folder, 'package.json')));
 }
 
 function manifestsHash() {
-  const manifests = ['packages', 'apps', 'tools', 'examples'].flatMap((kind) =>
-    readdirSync(kind).map((name) => join(kind, name, 'package.json')),
-  );
-  const hash = createHash('sha256');
-  for (const file of ['package.json', 'pnpm-workspace.yaml', 'pnpm-lock.yaml', ...manifests]) hash.update(read(file));
-  return hash.digest('hex');
+  const manifests = packageFolders().map((folder) => join(folder, 'package.json'));
+  return hashOf(['package.json', 'pnpm-workspace.yaml', 'pnpm-lock.yaml', ...manifests].map(read));
+}
+
+function hashOf(texts) {
+  return createHash('sha256').update(texts.join('')).digest('hex');
+}
+
+function remove(path) {
+  rmSync(path, { recursive: true, force: true, maxRetries: 3 });
 }
 
 /** @returns '' if there is no such file */
@@ -121,16 +192,16 @@ function read(file) {
  *
  * @param output  with `pipe`, what the program prints is shown only if it fails
  */
-function run(program, args, output = 'inherit') {
+async function run(program, args, output = 'inherit') {
   // On Windows the programs of packages are scripts, which only a shell starts.
   const [command, rest, shell] =
     process.platform === 'win32' ? [[program, ...args].map(quote).join(' '), [], true] : [program, args, false];
-  const stdio = ['inherit', output, output];
-  const { error, status, stdout, stderr } = spawnSync(command, rest, { stdio, shell, maxBuffer: 2 ** 30 });
-  if (error) fail(`${program}: ${error.message}`);
+  child = spawn(command, rest, { stdio: ['inherit', output, output], shell });
+  const printed = [child.stdout, child.stderr].map((stream) => (stream ? text(stream) : ''));
+  const [status] = await once(child, 'close').catch((error) => fail(`${program}: ${error.message}`));
   if (status === 0) return;
-  process.stdout.write(stdout ?? '');
-  process.stderr.write(stderr ?? '');
+  process.stdout.write(await printed[0]);
+  process.stderr.write(await printed[1]);
   process.exit(status ?? 1);
 }
 

@@ -2,12 +2,13 @@ import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 
 /** Builds the page for browsers. Fails if a module of Node is needed. */
 async function bundle(): Promise<string> {
   const { outputFiles } = await build({
-    entryPoints: [new URL('notes.ts', import.meta.url).pathname],
+    entryPoints: [fileURLToPath(new URL('notes.ts', import.meta.url))],
     conditions: ['@kontiki/source'],
     bundle: true,
     format: 'esm',

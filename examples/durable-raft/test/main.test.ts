@@ -38,7 +38,7 @@ it('keeps all words, compacts the log, and restores a member from a snapshot', a
 
 /** Starts the example as a separate process and kills it after it has acknowledged this many more words. */
 async function killedAfter(more: number): Promise<{ found: number; acknowledged: number }> {
-  const main = new URL('../src/main.ts', import.meta.url).pathname;
+  const main = join(import.meta.dirname, '../src/main.ts');
   const args = ['--import', 'tsx', '--conditions=@kontiki/source', main, folder, JSON.stringify(peers)];
   const started = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] });
   child = started;
