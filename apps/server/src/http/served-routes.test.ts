@@ -202,7 +202,7 @@ describe('a client address', () => {
     const running = await serve(clientRoutes(endpoints()));
     const { headers, body } = await ask(running, '/debug/vars');
     expect(headers['content-type']).toBe('application/json; charset=utf-8');
-    expect(JSON.parse(body)).toMatchObject({
+    expect(JSON.parse(Buffer.from(body, 'latin1').toString())).toMatchObject({
       cmdline: process.argv,
       memstats: { Sys: expect.any(Number) },
       'raft.status': {
