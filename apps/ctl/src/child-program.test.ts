@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { runChild } from './child-program.js';
 
 const isWindows = process.platform === 'win32';
@@ -40,5 +40,8 @@ it('a line break stays text, or is rejected where cmd.exe would end the command 
 });
 
 it('a missing program is an error', async () => {
+  // A directory on the PATH that this user cannot read would cause EACCES instead.
+  vi.stubEnv('PATH', folder);
+  onTestFinished(() => void vi.unstubAllEnvs());
   await expect(run('kontiki-no-such-program')).rejects.toThrow('not found');
 });
