@@ -301,6 +301,10 @@ export class CallTable implements CallConnection {
     if (this.#checkQueueLimit()) this.sender.sendMessage(call, message);
   }
 
+  sendFramed(call: ServerStream, messages: Uint8Array): void {
+    if (this.#checkQueueLimit()) this.sender.data.queueFramed(call, messages);
+  }
+
   sendFrom(call: ServerStream, source: MessageSource): Promise<boolean> {
     return this.sender.sources.send(call, source);
   }

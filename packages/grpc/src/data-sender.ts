@@ -1,4 +1,4 @@
-import { synchronous } from '@kontiki/std';
+import { checkBytes, synchronous } from '@kontiki/std';
 import { SendWindow } from './flow-control.js';
 import {
   DEFAULT_MAX_FRAME_BYTES,
@@ -174,6 +174,16 @@ export class DataSender<Stream extends OutgoingStream> {
   queueParts(stream: Stream, parts: readonly Uint8Array[], length: number): void {
     queueMessage(stream, parts, length);
     this.queued.reserve(length + PREFIX_BYTES);
+    this.#send(stream);
+  }
+
+  /** Queues messages that have their prefixes already. */
+  queueFramed(stream: Stream, messages: Uint8Array): void {
+    checkBytes(messages, 'framed messages');
+    if (messages.length === 0) return;
+    (stream.queue ??= []).push(messages);
+    stream.queuedBytes += messages.length;
+    this.queued.reserve(messages.length);
     this.#send(stream);
   }
 

@@ -71,6 +71,12 @@ export class DuplexStream extends ServerStream {
     return this.closed || !this.connection.isQueueFull(this.queuedBytes);
   }
 
+  writeFramed(messages: Uint8Array): boolean {
+    if (!this.canWrite) return true;
+    this.connection.sendFramed(this, messages);
+    return this.closed || !this.connection.isQueueFull(this.queuedBytes);
+  }
+
   async writeFrom(source: MessageSource): Promise<boolean> {
     return this.canWrite && this.connection.sendFrom(this, source);
   }
@@ -251,6 +257,10 @@ class StreamCallHandle implements StreamCall {
 
   writeWith(message: OutgoingMessage): boolean {
     return this.#stream.writeWith(message);
+  }
+
+  writeFramed(messages: Uint8Array): boolean {
+    return this.#stream.writeFramed(messages);
   }
 
   writeFrom(source: MessageSource): Promise<boolean> {

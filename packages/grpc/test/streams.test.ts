@@ -170,6 +170,17 @@ describe('write', () => {
     expect([isDirect, sent.map(({ payload }) => payload.length)]).toEqual([frames.length === 1, frames]);
   });
 
+  it('sends framed messages in order with the others, as the window allows', () => {
+    const { peer, call } = opened();
+    peer.taken();
+    const framed = Buffer.alloc(6 * 60_000, Buffer.of(0, 0, 0, 0, 1, 7));
+    expect(call.writeFramed!(framed)).toBe(false);
+    call.write(Buffer.of(8));
+    peer.connection.receive(Buffer.concat([windowUpdate(0, 400_000), windowUpdate(1, 400_000)]), 0);
+    const sent = peer.taken().flatMap(({ type, payload }) => (type === FrameType.Data ? [payload] : []));
+    expect(Buffer.concat(sent).equals(Buffer.concat([framed, Buffer.of(0, 0, 0, 0, 1, 8)]))).toBe(true);
+  });
+
   it('takes only their own size for short messages that wait', () => {
     const { call } = opened();
     call.write(Buffer.alloc(100_000));
