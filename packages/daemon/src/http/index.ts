@@ -1,6 +1,7 @@
 /** An HTTP server with routes, limits and the checks of origins. */
 export type { AccessRules } from './access.js';
 export { createHttp2Handler, Http2Server } from './http2-handler.js';
+export type { LineBody } from './line-chunks.js';
 export { createPageGuard } from './page-guard.js';
 export {
   type HttpHandler,

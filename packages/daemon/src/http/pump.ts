@@ -1,4 +1,6 @@
 import type { ServerResponse } from 'node:http';
+import type { Writable } from 'node:stream';
+import { type LineBody, LineChunks } from './line-chunks.js';
 
 /** A TLS socket keeps a buffer for its longest write until it is closed. This fits the one that it has in any case. */
 export const TLS_SLICE_BYTES = 16_000;
@@ -13,24 +15,44 @@ export function needsSlices(response: ServerResponse, bytes: number): boolean {
  * the next one, which for many idle streams is much memory.
  * @throws the error of the body; the response is not ended then
  */
-export async function pump(body: AsyncIterable<Uint8Array> | Uint8Array, response: ServerResponse): Promise<void> {
+export async function pump(
+  body: AsyncIterable<Uint8Array> | LineBody | Uint8Array,
+  response: ServerResponse,
+): Promise<void> {
   const chunks = body instanceof Uint8Array ? [body].values() : body[Symbol.asyncIterator]();
+  // HTTP/1.0 has no chunks.
+  const lines = 'lineBytes' in body && response.req.httpVersion === '1.1' ? new LineChunks(body) : undefined;
+  const output: Writable = lines === undefined ? response : response.req.socket;
   let wake = (): void => {};
-  response.on('drain', () => wake()).on('close', () => wake());
-  const sendNext = async (): Promise<boolean> => {
+  const onWritable = (): void => wake();
+  const written = (to: Writable, bytes: Uint8Array): Promise<void> =>
+    new Promise((resolve) => {
+      wake = resolve;
+      to.write(bytes, () => resolve());
+    });
+  const nextBytes = async (): Promise<Uint8Array | undefined> => {
     const { done, value } = await chunks.next();
-    if (done === true || response.destroyed) return false;
-    if (needsSlices(response, value.length)) {
-      for (let at = 0; at < value.length && !response.destroyed; at += TLS_SLICE_BYTES) {
-        await new Promise<void>((resolve) => {
-          wake = resolve;
-          response.write(value.subarray(at, at + TLS_SLICE_BYTES), () => resolve());
-        });
-      }
-    } else if (!response.write(value)) await new Promise<void>((resolve) => (wake = resolve));
-    return !response.destroyed;
+    return done === true ? undefined : (lines?.encode(value) ?? value);
   };
-  while (await sendNext());
-  if (response.destroyed) await chunks.return?.();
+  const sendNext = async (): Promise<boolean> => {
+    const bytes = await nextBytes();
+    if (bytes === undefined || output.destroyed) return false;
+    if (needsSlices(response, bytes.length)) {
+      for (let at = 0; at < bytes.length && !output.destroyed; at += TLS_SLICE_BYTES) {
+        await written(output, bytes.subarray(at, at + TLS_SLICE_BYTES));
+      }
+    } else if (!output.write(bytes)) await new Promise<void>((resolve) => (wake = resolve));
+    return !output.destroyed;
+  };
+  response.on('close', onWritable);
+  // The socket is ours once the headers are written, which follow the responses to earlier requests.
+  if (lines !== undefined) await written(response, new Uint8Array(0));
+  output.on('drain', onWritable);
+  try {
+    while (await sendNext());
+  } finally {
+    output.off('drain', onWritable);
+  }
+  if (output.destroyed) await chunks.return?.();
   else response.end();
 }

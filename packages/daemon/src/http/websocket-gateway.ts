@@ -2,6 +2,7 @@ import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { type WebSocket, WebSocketServer } from 'ws';
 import type { BodyAdmission } from './body-admission.js';
+import { splitLines } from './line-chunks.js';
 import { TLS_SLICE_BYTES } from './pump.js';
 import type { HttpRequest, HttpResponse, StreamedHttpResponse } from './response.js';
 import { WebSocketMessages } from './websocket-messages.js';
@@ -80,7 +81,14 @@ async function serve(
       const { done, value } = await chunks.next();
       if (done === true) return false;
       endsLine = value.at(-1) === LINE_END;
-      await send(client, value, endsLine, frameBytes);
+      const lines = splitLines(value);
+      const last = lines.pop() ?? value;
+      // One write for all lines. If an earlier one fails, so does the last.
+      socket.cork();
+      for (const line of lines) client.send(line.subarray(0, -1), { binary: false });
+      const sent = send(client, last, endsLine, frameBytes);
+      socket.uncork();
+      await sent;
       return true;
     };
     try {
