@@ -5,7 +5,7 @@ import { AT_MEMORY_BUDGET, NOT_SERVING_YET } from '@kontiki/daemon/grpc';
 import { GrpcCallError, StatusCode } from '@kontiki/grpc/client';
 import { errors } from '@kontiki/proto';
 
-const { NoLeader, NoSpace, NotSupportedForLearner, Stopped } = errors.etcdErrors;
+const { InvalidAuthToken, NoLeader, NoSpace, NotSupportedForLearner, Stopped } = errors.etcdErrors;
 
 /** An error of the proxy itself, after which clients connect again. @param unsent  see `GrpcCallError` */
 export function unavailable(reason: string, unsent = false): GrpcCallError {
@@ -33,6 +33,11 @@ export class SlowHandshakeError extends GrpcCallError {
     const details = `kontikid grpc-proxy: ${address} has not completed the handshake: it is starting or unreachable`;
     super({ code: StatusCode.Unavailable, details }, true);
   }
+}
+
+/** The token of a stream is no longer valid. Only the client can get a new one, so another server would not help. */
+export function isRevocation({ message }: GrpcCallError): boolean {
+  return message === InvalidAuthToken.message;
 }
 
 export function isWithoutLeader({ message }: GrpcCallError): boolean {

@@ -1,6 +1,6 @@
 import { type ClientStream, GrpcCallError, StatusCode } from '@kontiki/grpc/client';
 import { backoffMs, type Clock, pause, type Random } from '@kontiki/std';
-import { isFromLearner, isWithoutLeader, unavailable } from './call-errors.js';
+import { isFromLearner, isRevocation, isWithoutLeader, unavailable } from './call-errors.js';
 import type { Headers, Upstream } from './upstream.js';
 import type { UpstreamServer } from './upstream-server.js';
 
@@ -108,6 +108,7 @@ export class ResumingStream {
       }
       return unavailable('the server has ended the stream');
     } catch (error) {
+      if (error instanceof GrpcCallError && isRevocation(error)) throw error;
       if (error instanceof GrpcCallError && (error.grpcCode === StatusCode.Unavailable || isFromLearner(error))) {
         return error;
       }

@@ -7,7 +7,7 @@ import {
   type StreamedHttpResponse,
 } from '@kontiki/daemon/http';
 import type { Method, Status } from '@kontiki/grpc';
-import { errors } from '@kontiki/proto';
+import { errors, rpc } from '@kontiki/proto';
 import { messagesOf, methodsByHttpPath, toJson } from '@kontiki/proto/json';
 import { type Clock, Deferred } from '@kontiki/std';
 import { LargeResponse } from '../reads/large-response.js';
@@ -30,6 +30,8 @@ export interface GatewayOptions extends Pick<JsonConverterOptions, 'freeBytes'> 
   /** Whether gRPC clients are authenticated by certificate. The gateway does not support that and rejects such requests. */
   readonly authenticatesByCertificate: () => boolean;
   readonly clock: Clock;
+  /** Must call back when the member begins to shut down. */
+  onShutdown?(callback: () => void): void;
   /** See `JsonConverterOptions`. */
   readonly nextIteration?: (callback: () => void) => void;
 }
@@ -43,6 +45,7 @@ const HEADERS = { 'Content-Type': 'application/json' };
 const SUCCESS_HEADERS = { ...HEADERS, 'Grpc-Metadata-Content-Type': 'application/grpc' };
 /** A stream holds this part of `maxWholeBytes` while its client does not read, and there can be very many. */
 const STREAM_SHARE = 1 / 8;
+const SHUTDOWN: Status = { code: GrpcCode.Unavailable, details: errors.etcdErrors.Stopped.message };
 const EMPTY_MESSAGE = new Uint8Array(0);
 /** A client that accepts it gets the encoded message instead of JSON: a list of many keys costs a tenth. */
 const PROTOBUF = 'application/protobuf';
@@ -63,6 +66,8 @@ class Gateway {
   readonly #options: GatewayOptions;
   readonly #converter: JsonConverter;
   readonly #paths = methodsByHttpPath();
+  /** They never complete, so a shutdown ends them with an error line before it closes their connections. */
+  readonly #watches = new Set<InProcessStreamCall>();
 
   constructor(options: GatewayOptions) {
     this.#options = options;
@@ -70,6 +75,9 @@ class Gateway {
       nextIteration: options.nextIteration,
       ...options,
       maxChunkBytes: options.maxWholeBytes * STREAM_SHARE,
+    });
+    options.onShutdown?.(() => {
+      for (const call of this.#watches) call.cancel(SHUTDOWN);
     });
     const { maxReceiveBytes } = options;
     const maxBodyBytes = maxJsonBytes(maxReceiveBytes);
@@ -180,6 +188,7 @@ class Gateway {
       return { status: errors.httpStatus(first.code), headers: HEADERS, body: errorLine(first) };
     }
     const { response } = messagesOf(metadata.path);
+    if (metadata.path === rpc.WatchDefinition.methods.watch.path) this.#endAtShutdown(call);
     const end = (): void => {
       stopWaiting();
       call.cancel();
@@ -189,6 +198,11 @@ class Gateway {
       headers: SUCCESS_HEADERS,
       body: new ResponseLines(first, { call, type: response, converter: this.#converter, end }),
     };
+  }
+
+  #endAtShutdown(call: InProcessStreamCall): void {
+    this.#watches.add(call);
+    call.onCancel(() => this.#watches.delete(call));
   }
 
   /** Calls back once, if the client disconnects or the deadline passes. @returns stops waiting for either */

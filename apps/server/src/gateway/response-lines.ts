@@ -1,9 +1,16 @@
+import type { LineBody } from '@kontiki/daemon/http';
 import type { Status } from '@kontiki/grpc';
 import { errors } from '@kontiki/proto';
 import { toJson } from '@kontiki/proto/json';
 import { LargeResponse } from '../reads/large-response.js';
 import type { InProcessStreamCall, Outcome } from '../rpc/in-process-call.js';
 import type { JsonConverter } from './large-body.js';
+
+/** Short responses are converted and written together, up to this encoded length. */
+const BATCH_BYTES = 8 * 1024;
+const BEFORE_RESULT = '{"result":';
+const AFTER_RESULT = '}\n';
+const UTF8 = new TextEncoder();
 
 export interface ResponseLinesOptions {
   readonly call: InProcessStreamCall;
@@ -15,7 +22,8 @@ export interface ResponseLinesOptions {
 }
 
 /** The responses of a streaming call, as a line of JSON each. No generator: one that waits would keep the last response of each idle stream. */
-export class ResponseLines implements AsyncIterableIterator<Uint8Array, undefined> {
+export class ResponseLines implements AsyncIterableIterator<Uint8Array, undefined>, LineBody {
+  lineBytes: number | undefined = undefined;
   readonly #options: ResponseLinesOptions;
   #first: Outcome | LargeResponse | undefined;
   #large: AsyncIterator<Uint8Array> | undefined;
@@ -56,7 +64,7 @@ export class ResponseLines implements AsyncIterableIterator<Uint8Array, undefine
       const { done, value } = await this.#large.next();
       if (done !== true) return value;
       this.#large = undefined;
-      return Buffer.from('}\n');
+      return Buffer.from(AFTER_RESULT);
     }
     // Node accepts one connection in each event-loop iteration, so many busy streams must not make these long. A stream
     // waits after its line, when it holds none.
@@ -65,13 +73,18 @@ export class ResponseLines implements AsyncIterableIterator<Uint8Array, undefine
     const next = this.#first ?? (await call.next());
     this.#first = undefined;
     if (next instanceof Uint8Array) {
-      this.#unpaidBytes = next.length;
-      return line({ result: toJson(type, next) });
+      let lines = '';
+      for (const response of [next, ...call.takeWaiting(BATCH_BYTES - next.length)]) {
+        this.#unpaidBytes += response.length;
+        lines += BEFORE_RESULT + JSON.stringify(toJson(type, response)) + AFTER_RESULT;
+      }
+      return UTF8.encode(lines);
     }
     if (next instanceof LargeResponse) {
       this.#large = converter.chunks(type, next, this.#sentBytes);
       this.#sentBytes += next.byteLength;
-      return Buffer.from('{"result":');
+      this.lineBytes = next.jsonBytes && BEFORE_RESULT.length + next.jsonBytes + AFTER_RESULT.length;
+      return Buffer.from(BEFORE_RESULT);
     }
     await this.return();
     return next.code === errors.GrpcCode.OK ? undefined : errorLine(next);
@@ -80,9 +93,5 @@ export class ResponseLines implements AsyncIterableIterator<Uint8Array, undefine
 
 /** The last line of a stream that fails. */
 export function errorLine({ code, details }: Status): Uint8Array {
-  return line({ error: { code, message: details } });
-}
-
-function line(value: object): Uint8Array {
-  return new TextEncoder().encode(`${JSON.stringify(value)}\n`);
+  return UTF8.encode(`${JSON.stringify({ error: { code, message: details } })}\n`);
 }

@@ -1,16 +1,23 @@
 import type { MessageSource, Status } from '@kontiki/grpc';
 import { Deferred } from '@kontiki/std';
 
+export interface MeasuredSource extends MessageSource {
+  /** The length of the message in JSON, if it is known. */
+  readonly jsonBytes?: number | undefined;
+}
+
 /** A response from a source, for a caller in this process. */
 export class LargeResponse {
   readonly byteLength: number;
+  readonly jsonBytes: number | undefined;
   readonly #source: MessageSource;
   readonly #sent = new Deferred<boolean>();
   readonly #aborted = new Deferred<Status>();
   #status: Status | undefined;
   #remainingBytes: number;
 
-  constructor(source: MessageSource) {
+  constructor(source: MeasuredSource) {
+    this.jsonBytes = source.jsonBytes;
     this.#source = source;
     this.byteLength = this.#remainingBytes = source.byteLength;
   }

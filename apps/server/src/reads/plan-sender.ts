@@ -7,8 +7,10 @@ import { type KvResponseOptions, PlannedMessage, type PlannedResponses } from '@
 import type { Logger } from '@kontiki/std';
 import type { Call, OutgoingMessage, StreamCall, UnaryCall } from './calls.js';
 import { CompactionHolds, type CompactionHoldsOptions, RELEASE_TEXTS } from './compaction-holds.js';
+import type { MeasuredSource } from './large-response.js';
 import { LongReads } from './long-reads.js';
 import type { Pause, RangeScheduler } from './range-scheduler.js';
+import { WatchJsonLength } from './watch-json-length.js';
 
 /** A response with more bytes of entries or previous values is sent from the files. */
 export const MAX_WHOLE_BYTES: number = 1024 * 1024;
@@ -121,13 +123,14 @@ export class PlanSender {
     reader.pin();
     const transfer = this.#transfer(stream, reader, (error) => stream.stream!.end(error));
     try {
-      for (
-        let next = await transfer.run(responses.next());
-        next !== undefined;
-        next = await transfer.run(responses.next())
-      ) {
+      for (;;) {
+        // Only calls within this process, such as those of the gateway, have that limit.
+        const json = stream.maxWholeBytes === undefined ? undefined : new WatchJsonLength();
+        const next = await transfer.run(responses.next(json));
+        if (next === undefined) return;
         if (next.byteLength > MAX_MESSAGE_BYTES) throw tooLarge(next, 'watch with the option fragment');
-        if (!(await stream.writeFrom(transfer.sourceOf(next)))) return;
+        const source: MeasuredSource = { ...transfer.sourceOf(next), jsonBytes: json?.bytes };
+        if (!(await stream.writeFrom(source))) return;
       }
     } catch (error) {
       stream.stream!.end(error);

@@ -166,7 +166,7 @@ export class InProcessStreamCall extends InProcessCall implements StreamCall {
   }
 
   write(...parts: Uint8Array[]): boolean {
-    return this.#send(concat(parts));
+    return this.#send(parts.length === 1 ? parts[0]! : concat(parts));
   }
 
   writeWith(message: OutgoingMessage): boolean {
@@ -216,6 +216,19 @@ export class InProcessStreamCall extends InProcessCall implements StreamCall {
     if (response instanceof LargeResponse) return response;
     this.#waitingBytes -= response.length;
     return response;
+  }
+
+  /** Takes the next responses that are in memory already, as far as they fit into `maxBytes`. */
+  takeWaiting(maxBytes: number): Uint8Array[] {
+    let count = 0;
+    let bytes = 0;
+    for (const response of this.#responses) {
+      if (response instanceof LargeResponse || bytes + response.length > maxBytes) break;
+      bytes += response.length;
+      count++;
+    }
+    this.#waitingBytes -= bytes;
+    return this.#responses.splice(0, count) as Uint8Array[];
   }
 
   async #nextRequest(): Promise<Uint8Array | undefined> {

@@ -12,6 +12,9 @@ import { type Check, checksOf, type Interceptor, runChecks } from './interceptor
 import type { MethodMetrics, RpcMetrics } from './metrics.js';
 import type { OutgoingMessage, StreamCall, StreamControl, StreamHandler } from './service.js';
 
+/** gRPC's prefix of a message: a flag for compression, and the length in four bytes. */
+const PREFIX_BYTES = 5;
+
 export interface StreamingOptions {
   readonly authorizer: Authorizer;
   /** `undefined` if auditing is disabled. */
@@ -176,6 +179,22 @@ class GrpcStreamCall extends GrpcCall implements StreamCall<unknown, unknown>, S
     this.#method.counts.messagesSent.add();
     this.#method.metrics.sentBytes.add(response.byteLength);
     return this.#raw.writeWith(response);
+  }
+
+  /** See `WatchStream.writeFramed` of `@kontiki/rules`. */
+  writeFramed(responses: Uint8Array, count: number): boolean {
+    if (this.cancelled) return true;
+    this.#method.counts.messagesSent.add(count);
+    this.#method.metrics.sentBytes.add(responses.length - count * PREFIX_BYTES);
+    if (this.#raw.writeFramed !== undefined) return this.#raw.writeFramed(responses);
+    const view = new DataView(responses.buffer, responses.byteOffset, responses.length);
+    let hasRoom = true;
+    for (let start = 0; start < responses.length; ) {
+      const end = start + PREFIX_BYTES + view.getUint32(start + 1);
+      hasRoom = this.#raw.write(responses.subarray(start + PREFIX_BYTES, end));
+      start = end;
+    }
+    return hasRoom;
   }
 
   async writeFrom(response: MessageSource): Promise<boolean> {

@@ -1,3 +1,4 @@
+import { RpcError } from '@kontiki/daemon/grpc';
 import { rpc } from '@kontiki/proto';
 import { WatchStreams, type WatchStreamsOptions } from '@kontiki/rules';
 import type { Parts } from '../member-parts.js';
@@ -12,6 +13,8 @@ export function watchService(
   const source = { clusterId, memberId, term: () => consensus.term(), revision: () => store.revision, store, auth };
   const streams = new WatchStreams(source, {
     ...options,
+    responsePerRevision: true,
+    revocationError: ({ code, message }) => new RpcError(code, message),
     maxWholeBytes: (stream) => plans.maxEventBytes(stream as StreamCall<never, never>),
     writePlanned: (stream, responses) => plans.write(stream as StreamCall<never, never>, responses),
   });

@@ -64,6 +64,7 @@ export function serveClients(
       corsOrigins,
       authenticatesByCertificate: () => member.auth.enabled,
       clock: systemClock,
+      onShutdown: (callback) => frontends.add(async () => callback()),
       nextIteration: (callback) => void setImmediate(callback),
     });
   const maxBodyBytes = maxJsonBytes(maxReceiveBytes(options));

@@ -34,6 +34,11 @@ class TracedCall<Call extends CallInfo> implements CallInfo {
     return this.call.identity;
   }
 
+  /** Set for the calls of the gateway and of other services. */
+  get maxWholeBytes(): number | undefined {
+    return (this.call as { readonly maxWholeBytes?: number }).maxWholeBytes;
+  }
+
   get cancelled(): boolean {
     return this.call.cancelled;
   }

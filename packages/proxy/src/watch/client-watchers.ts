@@ -20,6 +20,8 @@ interface ClientWatcher extends Watcher, Subscriber {
   id: bigint;
   /** Appended to responses of the server, in which it replaces the id: the last value of a field counts. */
   idField: Uint8Array;
+  /** The revision in its `created` response. */
+  createdRevision: number;
 }
 
 /**
@@ -50,7 +52,7 @@ export class ClientWatchers {
   #postponedProgress = 0;
   /** Bytes written since the client's buffer is full; 0 if it has room. */
   #backlogBytes = 0;
-  /** The last one of a server that has a revision. */
+  /** The one with the highest revision: the headers of a backlog have earlier ones. */
   #header: rpc.ResponseHeader | undefined;
   #closed = false;
 
@@ -109,6 +111,7 @@ export class ClientWatchers {
     const watcher: ClientWatcher = {
       request,
       nextRevision: 0,
+      createdRevision: 0,
       id: NO_WATCHER,
       idField: idFieldOf(NO_WATCHER),
       answered: (response) => this.#answered(watcher, response),
@@ -149,6 +152,7 @@ export class ClientWatchers {
       return this.#respond({ ...response, watchId: NO_WATCHER, canceled: true, cancelReason: DUPLICATE_ID });
     }
     watcher.id = id;
+    watcher.createdRevision = response.header?.revision ?? 0;
     watcher.idField = idFieldOf(id);
     this.#watchers.set(id, watcher);
     this.#respond({ ...response, watchId: id });
@@ -206,7 +210,8 @@ export class ClientWatchers {
   #deliver(watcher: ClientWatcher, update: WatchUpdate): void {
     // Servers report no progress to a watcher of a revision that does not exist yet.
     if (update.nextRevision <= watcher.request.startRevision) return;
-    for (const message of update.from(watcher.nextRevision)) this.#write(update.header, message, watcher.idField);
+    for (const message of update.from(watcher.nextRevision, watcher.createdRevision))
+      this.#write(update.header, message, watcher.idField);
     watcher.nextRevision = Math.max(watcher.nextRevision, update.nextRevision);
   }
 
@@ -215,7 +220,7 @@ export class ClientWatchers {
   }
 
   #write(header: rpc.ResponseHeader | undefined, message: Uint8Array, ...more: Uint8Array[]): void {
-    if (header !== undefined && header.revision > 0) this.#header = header;
+    if (header !== undefined && header.revision >= (this.#header?.revision ?? 1)) this.#header = header;
     if (this.#call.write(message, ...more)) return;
     if (this.#backlogBytes === 0) {
       void this.#call.drained().then(() => {

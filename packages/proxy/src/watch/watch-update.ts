@@ -1,4 +1,4 @@
-import { rpc } from '@kontiki/proto';
+import { type kv, rpc } from '@kontiki/proto';
 
 /** A response of a server, decoded and as it was sent. */
 export interface Received {
@@ -9,6 +9,8 @@ export interface Received {
 /** What a server sends to a watcher in one piece: events of whole revisions, perhaps in fragments, or its progress. */
 export class WatchUpdate {
   readonly #parts: readonly Received[];
+  /** The responses for watchers that get each revision separately. */
+  #separated: readonly Uint8Array[] | undefined;
   readonly events: number;
   /** The range had no further events before this revision. */
   readonly firstRevision: number;
@@ -20,7 +22,7 @@ export class WatchUpdate {
     this.#parts = parts;
     this.events = parts.reduce((sum, { response }) => sum + response.events.length, 0);
     const { events, header } = parts.at(-1)!.response;
-    // The header of events from the history has the present revision.
+    // The header of events from the history may have the present revision.
     this.nextRevision = (events.at(-1)?.kv?.modRevision ?? header?.revision ?? 0) + 1;
     this.firstRevision = parts[0]!.response.events[0]?.kv?.modRevision ?? this.nextRevision;
   }
@@ -29,12 +31,45 @@ export class WatchUpdate {
     return this.#parts.at(-1)!.response.header;
   }
 
-  /** The encoded responses for a watcher that has every event before a revision. They have the server's watch id. */
-  from(revision: number): readonly Uint8Array[] {
-    if (this.firstRevision >= revision) return this.#parts.map(({ message }) => message);
-    return this.#parts.flatMap(({ response }) => {
-      const events = response.events.filter(({ kv }) => kv!.modRevision >= revision);
-      return events.length === 0 ? [] : [rpc.WatchResponse.encode({ ...response, events }).finish()];
+  /**
+   * The encoded responses for a watcher that has every event before `revision`. They have the server's watch id.
+   *
+   * @param createdRevision  when the client created the watcher. Each later revision gets a response of its own, also if
+   *   the server has sent it as history because the proxy has moved the watcher to another stream.
+   */
+  from(revision: number, createdRevision: number): readonly Uint8Array[] {
+    const lastRevision = this.nextRevision - 1;
+    if (this.firstRevision < revision) return this.#encode(revision, createdRevision);
+    const isSeparate = this.firstRevision === lastRevision && this.header?.revision === lastRevision;
+    if (this.events === 0 || isSeparate || lastRevision <= createdRevision)
+      return this.#parts.map(({ message }) => message);
+    if (this.firstRevision <= createdRevision) return this.#encode(revision, createdRevision);
+    return (this.#separated ??= this.#encode(revision, createdRevision));
+  }
+
+  #encode(firstRevision: number, createdRevision: number): Uint8Array[] {
+    // The fragments of each response by its revision. The history is one response.
+    const responses = new Map<number, kv.Event[][]>();
+    for (const { response } of this.#parts) {
+      let fragment: kv.Event[] = [];
+      let previous: number | undefined;
+      for (const event of response.events) {
+        if (event.kv!.modRevision < firstRevision) continue;
+        const revision = Math.max(event.kv!.modRevision, createdRevision);
+        if (revision !== previous) {
+          fragment = [];
+          responses.set(revision, [...(responses.get(revision) ?? []), fragment]);
+        }
+        fragment.push(event);
+        previous = revision;
+      }
+    }
+    const { response } = this.#parts[0]!;
+    return [...responses.values()].flatMap((fragments) => {
+      const header = response.header && { ...response.header, revision: fragments.at(-1)!.at(-1)!.kv!.modRevision };
+      return fragments.map((events, i) =>
+        rpc.WatchResponse.encode({ ...response, header, events, fragment: i < fragments.length - 1 }).finish(),
+      );
     });
   }
 }

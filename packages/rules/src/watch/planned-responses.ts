@@ -15,6 +15,13 @@ export interface PlannedResponsesOptions {
   count(events: number): void;
 }
 
+/** Sees the content of a response while it is measured. */
+interface ResponseObserver {
+  event(event: EventItem): void;
+  /** Gets the encoded fields other than the events. */
+  head(fields: readonly Uint8Array[]): void;
+}
+
 /** The responses with the events of one large revision: a single one, or its fragments. */
 export class PlannedResponses {
   readonly reader: PlanReader;
@@ -35,7 +42,7 @@ export class PlannedResponses {
   }
 
   /** Measures the next response. The one before must have been read completely. @returns `undefined` at the end */
-  *next(): Steps<PlannedMessage | undefined> {
+  *next(observer?: ResponseObserver): Steps<PlannedMessage | undefined> {
     const { head, fragmentBytes, count } = this.#options;
     const maxBytes = head.reduce((room, { length }) => room - length, fragmentBytes);
     const cursor = this.#measured;
@@ -49,13 +56,16 @@ export class PlannedResponses {
         if (isFragment) break;
         byteLength += bytes;
         events++;
+        observer?.event(event);
         cursor.advance();
       }
     }
     if (events === 0) return undefined;
     count(events);
     const fields: StoredFields<EventItem> = { byteLength, open: () => this.#sent, encode };
-    return new PlannedMessage([...head, isFragment ? FRAGMENT : EMPTY, fields]);
+    const before = [...head, isFragment ? FRAGMENT : EMPTY];
+    observer?.head(before);
+    return new PlannedMessage([...before, fields]);
   }
 }
 

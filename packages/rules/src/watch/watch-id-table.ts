@@ -18,25 +18,32 @@ export const ACTIVE = 4;
 const INITIAL_SIZE = 64;
 
 /**
- * Ids and flags of the watchers of all streams, by the number of each in the store: nine bytes per watcher. Entries of ended watchers
+ * Ids, flags and revisions of the watchers of all streams, by the number of each in the store: 17 bytes per watcher. Entries of ended watchers
  * remain until their number is reused.
  */
 export class WatchIdTable {
   readonly #ids = new PagedArray<WatchId>();
+  readonly #createdRevisions = new PagedArray<number>();
   #flags = new Uint8Array(INITIAL_SIZE);
 
-  add(watcher: number, id: WatchId, flags: number): void {
+  add(watcher: number, id: WatchId, flags: number, createdRevision: number): void {
     if (watcher >= this.#flags.length) {
       const previous = this.#flags;
       this.#flags = new Uint8Array(Math.max(watcher + 1, previous.length * 2));
       this.#flags.set(previous);
     }
     this.#ids.set(watcher, id);
+    this.#createdRevisions.set(watcher, createdRevision);
     this.#flags[watcher] = flags;
   }
 
   idOf(watcher: number): WatchId {
     return this.#ids.get(watcher)!;
+  }
+
+  /** The revision of the store when the watcher was created. */
+  createdRevisionOf(watcher: number): number {
+    return this.#createdRevisions.get(watcher)!;
   }
 
   has(watcher: number, flag: number): boolean {

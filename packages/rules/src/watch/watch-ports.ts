@@ -1,10 +1,11 @@
 import type { AuthState } from '@kontiki/auth';
 import type { MvccStore } from '@kontiki/mvcc';
-import type { rpc } from '@kontiki/proto';
+import type { errors, rpc } from '@kontiki/proto';
 import type { Clock, Counter, Histogram, Random, Synchronous } from '@kontiki/std';
 import type { AccessRule } from '../access-rules.js';
 import type { EncodedParts } from '../encoded-parts.js';
 import type { HeaderSource } from '../header.js';
+import type { BatchSplitter } from './batch-splitter.js';
 import type { PlannedResponses } from './planned-responses.js';
 import type { WatchIdTable } from './watch-id-table.js';
 import type { WatchResponseEncoder } from './watch-response-encoder.js';
@@ -30,6 +31,11 @@ export interface WatchStream {
   write(response: rpc.WatchResponse | EncodedParts): boolean;
   /** Like {@link write}, for a response that copies itself into the send buffer. Optional: it saves a copy. */
   writeWith?(response: { readonly byteLength: number; writeTo(into: Uint8Array, at: number): void }): boolean;
+  /**
+   * Like {@link write}, for `count` encoded responses, each after its gRPC prefix of five bytes. Must not change the
+   * bytes, which other streams get too. Optional: it saves a call for each response.
+   */
+  writeFramed?(responses: Uint8Array, count: number): boolean;
   /** Resolves when the send buffer has space again, or the client has disconnected. */
   drained(): Promise<void>;
 }
@@ -64,6 +70,13 @@ export interface WatchSessionOptions {
   readonly random: Random;
   readonly encoder: WatchResponseEncoder;
   readonly watchIds: WatchIdTable;
+  /** Absent: each batch of the store is one response, with the revision of the batch. */
+  readonly splitter?: BatchSplitter | undefined;
+  /**
+   * Makes the error that ends a stream with watchers when its user is deleted or gets a new password. Absent: only the
+   * watchers are cancelled, which some clients do not notice.
+   */
+  revocationError?(status: errors.RpcStatus): unknown;
   /** Number of events sent. */
   readonly events: Counter;
   readonly sendSeconds?: WatchSendSeconds;

@@ -16,7 +16,7 @@ export const DELETE = 1;
 
 /** From so many events or bytes on, a batch that several watchers get is encoded once for all of them. */
 const MIN_SHARED_EVENTS = 4;
-const MIN_SHARED_BYTES = 16 * 1024;
+export const MIN_SHARED_BYTES: number = 16 * 1024;
 
 /** Cache of encoded ids: most are small and the same on every stream. */
 const idFields: Uint8Array[] = [];
@@ -41,6 +41,20 @@ function bytesOf(event: Event): number {
   return eventFieldBytes(typeOf(event), event.encodedKv, event.encodedPrevKv);
 }
 
+/** The length of events as fields of a response. */
+export function eventsBytes(events: readonly Event[]): number {
+  let bytes = 0;
+  for (const event of events) bytes += bytesOf(event);
+  return bytes;
+}
+
+/** Writes events as fields of a response. @returns their end */
+export function putEvents(into: Uint8Array, start: number, events: readonly Event[]): number {
+  let at = start;
+  for (const event of events) at = putEventField(into, at, typeOf(event), event.encodedKv, event.encodedPrevKv);
+  return at;
+}
+
 /** A response that is not encoded yet. */
 export class EventsResponse {
   readonly byteLength: number;
@@ -53,8 +67,7 @@ export class EventsResponse {
     this.events = events;
     let bytes = 0;
     for (const field of head) bytes += field.length;
-    for (const event of events) bytes += bytesOf(event);
-    this.byteLength = bytes;
+    this.byteLength = bytes + eventsBytes(events);
   }
 
   writeTo(into: Uint8Array, start: number): void {
@@ -63,9 +76,7 @@ export class EventsResponse {
       into.set(field, at);
       at += field.length;
     }
-    for (const { type, encodedKv, encodedPrevKv } of this.events) {
-      at = putEventField(into, at, type === 'put' ? PUT : DELETE, encodedKv, encodedPrevKv);
-    }
+    putEvents(into, at, this.events);
   }
 
   /** The response without a copy of its long entries, which other watchers get too; `undefined` if its events are short. */

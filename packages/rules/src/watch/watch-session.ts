@@ -14,12 +14,14 @@ import { EncodedParts } from '../encoded-parts.js';
 import { header } from '../header.js';
 import type { Caller } from '../permissions.js';
 import { statusOf } from '../request-error.js';
+import { type BatchResponse, BatchResponses } from './batch-responses.js';
 import { PlannedResponses } from './planned-responses.js';
+import { FramedResponses } from './split-batch.js';
 import { ACTIVE, FRAGMENTS, PROGRESS, toWatchId, type WatchId } from './watch-id-table.js';
 import type { WatchSessionOptions, WatchSource, WatchStream } from './watch-ports.js';
-import { EventsResponse, watchIdField } from './watch-response-encoder.js';
+import { EventsResponse } from './watch-response-encoder.js';
 
-type Response = rpc.WatchResponse | EncodedParts | EventsResponse | PlannedResponses;
+type Response = rpc.WatchResponse | BatchResponse;
 
 /** The id in responses without a watcher: a failed create, or the progress of the whole stream. */
 const NO_WATCHER = -1n;
@@ -47,13 +49,12 @@ export class WatchSession implements WatchConsumer {
   readonly #control: rpc.WatchResponse[] = [];
   /** Watchers with pending events, in the order in which they became readable. */
   readonly #readable = new Set<number>();
-  /** The remaining responses of a batch in fragments. */
-  #fragments: Iterator<EventsResponse> | undefined;
+  readonly #batches: BatchResponses;
   #nextId = 0;
   #progressTimer: Timer | undefined;
   #writing = false;
-  /** Number of responses and events in the current run of the send loop. */
-  #sent = { control: 0, batches: 0, events: 0 };
+  /** Number of control responses in the current run of the send loop. */
+  #sentControl = 0;
   #ended = false;
   #fail!: (error: unknown) => void;
   /** Created when the stream first waits for the pacing. */
@@ -63,6 +64,7 @@ export class WatchSession implements WatchConsumer {
     this.#source = source;
     this.#options = options;
     this.#stream = stream;
+    this.#batches = new BatchResponses(source, options, stream);
   }
 
   /** Resolves when the client disconnects; a half-close does not end the session. */
@@ -91,12 +93,19 @@ export class WatchSession implements WatchConsumer {
     this.#readable.clear();
   }
 
-  /** Permissions have changed: cancels watchers whose range the client may no longer read. */
+  /** Permissions have changed: cancels watchers whose range the client may no longer read, or ends the stream. */
   recheckPermissions(): void {
     for (const [id, watcher] of [...this.#watchers]) {
       try {
         synchronous(this.#stream.admission.mustStill(mayRead, this.#storeWatchers.rangeOf(watcher)), 'mustStill');
       } catch (error) {
+        const isRevoked = error instanceof AuthError && error.code === 'INVALID_TOKEN';
+        if (isRevoked && this.#options.revocationError !== undefined) {
+          // At once, because the next write may be applied before the rejection is handled.
+          this.#end();
+          // After this code, unlike Unauthenticated, etcd's Go client logs in again and resumes its watches.
+          return this.#fail(this.#options.revocationError({ ...statusOf(error), code: errors.GrpcCode.Unavailable }));
+        }
         this.#storeWatchers.cancel(watcher);
         this.#remove(id, watcher);
         const cancelReason = errorText(error);
@@ -159,7 +168,7 @@ export class WatchSession implements WatchConsumer {
       return this.#rejectCreate('mvcc: duplicate watch ID provided on the WatchStream');
     }
     const flags = (request.progressNotify ? PROGRESS : 0) | (request.fragment ? FRAGMENTS : 0);
-    this.#options.watchIds.add(watcher, id, flags);
+    this.#options.watchIds.add(watcher, id, flags, revision);
     this.#watchers.set(id, watcher);
     this.#options.accounting?.opened(watcher, this.#stream, request);
     if (request.progressNotify) this.#startProgress();
@@ -269,41 +278,28 @@ export class WatchSession implements WatchConsumer {
     const stream = this.#stream;
     this.#options.pacing?.sent(heldBytes(response));
     if (response instanceof PlannedResponses) return this.#options.writePlanned!(stream, response);
-    const hasRoom =
-      response instanceof EventsResponse
-        ? (stream.writeWith?.(response) ?? stream.write(new EncodedParts([response.encode()])))
-        : stream.write(response);
-    return hasRoom ? undefined : stream.drained();
+    return write(stream, response) ? undefined : stream.drained();
   }
 
   #measure(startedMs: number): void {
     const { sendSeconds, clock } = this.#options;
-    const { control, batches, events } = this.#sent;
+    const control = this.#sentControl;
+    const { responses: batches, events } = this.#batches;
     if (sendSeconds === undefined || control + batches === 0) return;
     const seconds = (clock.monotonic() - startedMs) / 1000 / (control + batches);
     if (control > 0) sendSeconds.control.observe(seconds, control);
     if (batches > 0) sendSeconds.events.observe(seconds, batches);
     if (events > 0) sendSeconds.perEvent.observe((seconds * batches) / events, batches);
-    this.#sent = { control: 0, batches: 0, events: 0 };
-  }
-
-  #count(events: number): void {
-    this.#options.events.add(events);
-    this.#sent.batches++;
-    this.#sent.events += events;
+    this.#sentControl = this.#batches.responses = this.#batches.events = 0;
   }
 
   #next(): Response | undefined {
     while (!this.#ended) {
-      const fragment = this.#fragments?.next();
-      if (fragment?.done === false) {
-        this.#count(fragment.value.events.length);
-        return fragment.value.withoutCopies() ?? fragment.value;
-      }
-      this.#fragments = undefined;
+      const fragment = this.#batches.nextFragment();
+      if (fragment !== undefined) return fragment;
       const control = this.#control.shift();
       if (control !== undefined) {
-        this.#sent.control++;
+        this.#sentControl++;
         return control;
       }
       const [watcher] = this.#readable;
@@ -316,10 +312,7 @@ export class WatchSession implements WatchConsumer {
       this.#readable.delete(watcher);
       // A watcher with further events becomes readable again, after the others.
       const batch = this.#take(watcher);
-      if (batch !== undefined) {
-        const response = this.#respond(watcher, batch);
-        if (response !== undefined) return response;
-      }
+      if (batch !== undefined) return this.#respond(watcher, batch);
     }
     return undefined;
   }
@@ -340,39 +333,36 @@ export class WatchSession implements WatchConsumer {
     }
   }
 
-  /** @returns the response; undefined if it was split into {@link #fragments} */
-  #respond(watcher: number, batch: WatchBatch | PlannedEvents): Response | undefined {
-    const { encoder, fragmentBytes, watchIds } = this.#options;
-    const id = watchIds.idOf(watcher);
-    if (batch.kind === 'compacted') {
-      this.#compactedIds.add(id);
-      return rpc.WatchResponse.fromPartial({
-        // As in etcd, this response has no revision.
-        header: { ...header(this.#source), revision: 0 },
-        watchId: BigInt(id),
-        canceled: true,
-        compactRevision: batch.compactRevision,
-      });
-    }
-    if (batch.kind === 'planned') {
-      return new PlannedResponses(batch, {
-        reader: this.#source.store.planned.reader(batch.oldestRevision),
-        head: encoder.head(watchIdField(id), batch.revision),
-        fragmentBytes: watchIds.has(watcher, FRAGMENTS) ? fragmentBytes : Number.POSITIVE_INFINITY,
-        count: (events) => this.#count(events),
-      });
-    }
-    const { revision, events } = batch;
-    if (watchIds.has(watcher, FRAGMENTS)) {
-      this.#fragments = encoder.fragments(watchIdField(id), revision, events, fragmentBytes);
-      return undefined;
-    }
-    this.#count(events.length);
-    return encoder.whole(watchIdField(id), revision, events);
+  #respond(watcher: number, batch: WatchBatch | PlannedEvents): Response {
+    if (batch.kind === 'events') return this.#batches.ofEvents(watcher, batch.revision, batch.events);
+    if (batch.kind === 'planned') return this.#batches.ofPlan(watcher, batch);
+    const id = this.#options.watchIds.idOf(watcher);
+    this.#compactedIds.add(id);
+    return rpc.WatchResponse.fromPartial({
+      // As in etcd, this response has no revision.
+      header: { ...header(this.#source), revision: 0 },
+      watchId: BigInt(id),
+      canceled: true,
+      compactRevision: batch.compactRevision,
+    });
   }
 }
 
+/** @returns whether the send buffer has room for more */
+function write(stream: WatchStream, response: Exclude<Response, PlannedResponses>): boolean {
+  if (response instanceof EventsResponse)
+    return stream.writeWith?.(response) ?? stream.write(new EncodedParts([response.encode()]));
+  if (response instanceof FramedResponses) return stream.writeFramed!(response.bytes, response.count);
+  if (!Array.isArray(response)) return stream.write(response);
+  // All at once: the send buffer counts toward the memory budget, and a rest that waited here would not.
+  let hasRoom = true;
+  for (const each of response) hasRoom = write(stream, each);
+  return hasRoom;
+}
+
 function heldBytes(response: Response): number {
+  if (response instanceof FramedResponses) return response.bytes.length;
+  if (Array.isArray(response)) return response.reduce((sum, each) => sum + heldBytes(each), 0);
   if (response instanceof EventsResponse) return response.byteLength;
   if (response instanceof EncodedParts) return response.parts.reduce((sum, { length }) => sum + length, 0);
   return response instanceof PlannedResponses ? Math.max(PLANNED_BYTES, response.putBytes) : 0;

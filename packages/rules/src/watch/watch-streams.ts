@@ -1,10 +1,17 @@
 import { HeaderField } from '../header.js';
+import { BatchSplitter } from './batch-splitter.js';
 import { WatchIdTable } from './watch-id-table.js';
 import type { WatchSessionOptions, WatchSource, WatchStream } from './watch-ports.js';
 import { WatchResponseEncoder } from './watch-response-encoder.js';
 import { WatchSession } from './watch-session.js';
 
-export interface WatchStreamsOptions extends Omit<WatchSessionOptions, 'encoder' | 'watchIds'> {
+export interface WatchStreamsOptions extends Omit<WatchSessionOptions, 'encoder' | 'watchIds' | 'splitter'> {
+  /**
+   * Sends one response for each revision, as etcd does, unless the watcher has a backlog. No header then covers events
+   * that are still to come. The responses of one batch are written together, also after a write has returned false.
+   * Default: one response for each batch of the store.
+   */
+  readonly responsePerRevision?: boolean;
   /** Gauge of the open streams. */
   readonly streams: { add(amount: number): void };
 }
@@ -21,6 +28,7 @@ export class WatchStreams {
       ...options,
       encoder: new WatchResponseEncoder(new HeaderField(source)),
       watchIds: new WatchIdTable(),
+      splitter: options.responsePerRevision === true ? new BatchSplitter(source) : undefined,
     };
     source.auth.onChange(() => {
       if (source.auth.enabled) for (const session of this.#sessions) session.recheckPermissions();
