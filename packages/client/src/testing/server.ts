@@ -32,6 +32,8 @@ export class Server {
       random: new SeededRandom(1),
       progressNotifyMs: PROGRESS_NOTIFY_MS,
       fragmentBytes: MAX_MESSAGE_BYTES,
+      responsePerRevision: true,
+      revocationError: (status) => MemoryFailure.of(status),
       events: noopCounter,
       streams: { add: () => {} },
     });
