@@ -8,7 +8,7 @@ import type { Metrics } from '../../session/metrics.js';
 import type { Session } from '../../session/session.js';
 import { BackupError } from '../errors.js';
 import type { BackupSource, Change, ClusterStatus, SourceConnection } from './source.js';
-import { readChanges } from './watch-changes.js';
+import { joinResponses, readChanges } from './watch-changes.js';
 
 const { path: WATCH } = rpc.WatchDefinition.methods.watch;
 const { path: SNAPSHOT, requestType, responseType } = rpc.MaintenanceDefinition.methods.snapshot;
@@ -190,7 +190,8 @@ class MemberConnection implements SourceConnection {
 }
 
 async function receiveParts(stream: MessageStream): Promise<readonly Uint8Array[] | undefined> {
-  return stream.receiveParts?.() ?? (await stream.receive())?.flatMap((message) => [message, EMPTY]);
+  const parts = await (stream.receiveParts?.() ?? (await stream.receive())?.flatMap((message) => [message, EMPTY]));
+  return parts && joinResponses(parts);
 }
 
 function rethrow(error: unknown): never {

@@ -2,7 +2,7 @@ import { rpc } from '@kontiki/proto';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Change } from './source.js';
-import { readChanges, toChange } from './watch-changes.js';
+import { joinResponses, readChanges, toChange } from './watch-changes.js';
 
 async function* partsOf(responses: readonly rpc.WatchResponse[], partBytes: number): AsyncGenerator<Uint8Array> {
   for (const response of responses) {
@@ -56,4 +56,16 @@ it('fails with the reason for which the member has ended the watch', async () =>
     chunksOf(partsOf([rpc.WatchResponse.fromPartial({ canceled: true, ...fields })], 1));
   await expect(ended({ compactRevision: 7 })).rejects.toThrow('the cluster has compacted revision 7');
   await expect(ended({ cancelReason: 'permission denied' })).rejects.toThrow('permission denied');
+});
+
+it('yields responses that have arrived together at once, without waiting for an incomplete one', async () => {
+  const responses = [2, 3, 4].map((modRevision) => rpc.WatchResponse.create({ events: [{ kv: { modRevision } }] }));
+  async function* received(): AsyncGenerator<Uint8Array> {
+    const parts: Uint8Array[] = [];
+    for await (const part of partsOf(responses, 1)) parts.push(part);
+    yield* joinResponses(parts.slice(0, -2));
+    yield* joinResponses(parts.slice(-2));
+  }
+  const chunks = await chunksOf(received());
+  expect(chunks.map((chunk) => chunk.map(({ kv }) => kv.modRevision))).toEqual([[2, 3], [4]]);
 });

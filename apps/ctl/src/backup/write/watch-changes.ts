@@ -25,6 +25,16 @@ export function toChange({ type, kv: version, prevKv }: kv.Event): Change {
 }
 
 /**
+ * Makes one response of those that have arrived together, since concatenated messages are a message. A member sends a
+ * response for each revision, and each would cost a write to the backup's temporary file.
+ * @param parts  see {@link readChanges}
+ */
+export function joinResponses(parts: readonly Uint8Array[]): readonly Uint8Array[] {
+  const lastEnd = parts.findLastIndex(({ length }) => length === 0);
+  return parts.filter(({ length }, i) => length > 0 || i === lastEnd);
+}
+
+/**
  * Implements `SourceConnection.watch`.
  * @param parts  of the encoded responses; an empty part ends each response
  * @throws CallError if the member cancels the watch
