@@ -119,11 +119,17 @@ class Comparison {
       const answered = direct.progress.length;
       await eventually(() => {
         expect(direct.created).toHaveLength(pair.requested);
+        if (direct.ended !== undefined) return;
         if (direct.open.size === 0 || direct.progress.slice(answered).at(-1)?.revision === this.#revision) return;
         direct.send({ $case: 'progressRequest', value: {} });
         throw new Error('the direct stream is not up to date');
       });
       await eventually(() => this.#hasReconnected(pair) || expect(proxied.seen).toEqual(direct.seen));
+      if (direct.ended === undefined || !this.#streams.includes(pair)) continue;
+      // Its user has got a new password.
+      expect(direct.ended.details).toBe('etcdserver: invalid auth token');
+      await eventually(() => this.#hasReconnected(pair) || expect(proxied.ended).toEqual(direct.ended));
+      this.#close(pair);
     }
   }
 

@@ -35,6 +35,7 @@ class Watching {
       },
       by,
     );
+    void this.#stream.ended.then(({ code, details }) => this.told.push(`the stream has ended: ${code} ${details}`));
     const value = { key: bytes(key), rangeEnd: bytes(rangeEnd) };
     const request = rpc.WatchRequest.fromPartial({ requestUnion: { $case: 'createRequest', value } });
     this.#stream.send(rpc.WatchRequest.encode(request).finish());
@@ -46,7 +47,7 @@ class Watching {
 }
 
 const DENIED = 'rpc error: code = PermissionDenied desc = etcdserver: permission denied';
-const INVALID = 'rpc error: code = Unauthenticated desc = etcdserver: invalid auth token';
+const INVALID = 'the stream has ended: 14 etcdserver: invalid auth token';
 const ANONYMOUS = 'rpc error: code = InvalidArgument desc = etcdserver: user name is empty';
 
 describe('an open watch', () => {

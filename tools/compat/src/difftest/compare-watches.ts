@@ -15,6 +15,7 @@ export function compareWatches([left, right]: readonly [ServerSession, ServerSes
         ...mismatches(watcher.controls, twin?.controls, 'controls'),
         ...mismatches(watcher.events, twin?.events, 'events'),
         ...mismatches(watcher.faults, twin?.faults, 'faults'),
+        ...mismatches(watcher.responses, twin?.responses, 'responses'),
       ];
       if (found.length > 0) return { what: `${what} differs`, mismatches: found };
       if (watcher.faults.length > 0) {

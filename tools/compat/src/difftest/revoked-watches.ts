@@ -1,3 +1,4 @@
+import { mismatches } from './answer.js';
 import type { Difference } from './compare.js';
 import type { RunState, ServerSession } from './server-session.js';
 import { until } from './server-session.js';
@@ -7,7 +8,7 @@ export const revokedWatches = {
   name: 'watch-ends-with-the-right-to-it',
   reason:
     'etcd only checks permissions when a watch is created, and continues it after they are revoked. Here an open watch ends ' +
-    'as soon as etcd would refuse to create it',
+    'as soon as etcd would refuse to create it, and its whole stream if the token was revoked',
 } as const;
 
 const VOID = 'invalid auth token';
@@ -34,7 +35,18 @@ export async function endRevokedWatches(
       const what = `watcher ${i} of stream ${slot}, asked for anew`;
       if (wanted !== got) return { what, mismatches: [{ path: 'cancelReason', left: wanted, right: got }] };
       const mayGoOn = wanted === '' || (tokensVoid && wanted.endsWith(VOID));
-      if (!mayGoOn) await until(() => !other.live, 2_000);
+      if (!mayGoOn) await until(() => !other.live || twin.ended !== undefined, 2_000);
+      if (twin.ended?.details.endsWith(VOID) === true && wanted.endsWith(VOID)) {
+        const [expected, received] = [stream, twin].map(({ watchers }) =>
+          watchers.map(({ controls, events, faults, responses }) => ({ controls, events, faults, responses })),
+        );
+        const found = mismatches(expected, received, 'watchers');
+        if (found.length > 0) return { what: `stream ${slot} differs`, mismatches: found };
+        stream.close();
+        for (const side of [left, right]) side.streams.delete(slot);
+        lost += 1;
+        break;
+      }
       if (other.live && mayGoOn) continue;
       if (other.live || wanted === '') {
         const state = other.live ? 'goes on' : 'has ended';

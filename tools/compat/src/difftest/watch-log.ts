@@ -22,6 +22,11 @@ export class WatcherLog {
   readonly events: Tree[] = [];
   /** The revision of each event. */
   readonly revisions: number[] = [];
+  /**
+   * Size and header of each response with events. Empty for a watcher that starts in the past: its responses depend on
+   * when etcd's timer lets it catch up.
+   */
+  readonly responses: string[] = [];
   /** Invalid responses, independently of the other server. */
   readonly faults: string[] = [];
   id: bigint | undefined;
@@ -88,6 +93,9 @@ export class WatcherLog {
       this.revisions.push(revision);
     }
     const header = response.header?.revision ?? 0;
+    if (this.start === 0n || this.start > BigInt(this.createdRevision)) {
+      this.responses.push(`${response.events.length} events, header ${header}${response.fragment ? ', fragment' : ''}`);
+    }
     if (header < this.lastRevision) this.faults.push(`header revision ${header} below its event ${this.lastRevision}`);
     if (continued !== undefined && header !== continued) this.faults.push('fragments with different headers');
     if (response.fragment && !this.create.fragment) this.faults.push('a fragment without the fragment option');
