@@ -301,7 +301,7 @@ export class CallTable implements CallConnection {
     if (this.#checkQueueLimit()) this.sender.sendMessage(call, message);
   }
 
-  sendFramed(call: ServerStream, messages: Uint8Array): void {
+  sendFramed(call: ServerStream, messages: Uint8Array | OutgoingMessage): void {
     if (this.#checkQueueLimit()) this.sender.data.queueFramed(call, messages);
   }
 

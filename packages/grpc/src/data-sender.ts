@@ -1,4 +1,4 @@
-import { checkBytes, synchronous } from '@kontiki/std';
+import { synchronous } from '@kontiki/std';
 import { SendWindow } from './flow-control.js';
 import {
   DEFAULT_MAX_FRAME_BYTES,
@@ -178,12 +178,12 @@ export class DataSender<Stream extends OutgoingStream> {
   }
 
   /** Queues messages that have their prefixes already. */
-  queueFramed(stream: Stream, messages: Uint8Array): void {
-    checkBytes(messages, 'framed messages');
-    if (messages.length === 0) return;
-    (stream.queue ??= []).push(messages);
-    stream.queuedBytes += messages.length;
-    this.queued.reserve(messages.length);
+  queueFramed(stream: Stream, messages: Uint8Array | OutgoingMessage): void {
+    if (messages.byteLength === 0) return;
+    const bytes = 'writeTo' in messages ? this.encode(messages) : messages;
+    (stream.queue ??= []).push(bytes);
+    stream.queuedBytes += bytes.length;
+    this.queued.reserve(bytes.length);
     this.#send(stream);
   }
 

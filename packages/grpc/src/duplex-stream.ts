@@ -71,7 +71,7 @@ export class DuplexStream extends ServerStream {
     return this.closed || !this.connection.isQueueFull(this.queuedBytes);
   }
 
-  writeFramed(messages: Uint8Array): boolean {
+  writeFramed(messages: Uint8Array | OutgoingMessage): boolean {
     if (!this.canWrite) return true;
     this.connection.sendFramed(this, messages);
     return this.closed || !this.connection.isQueueFull(this.queuedBytes);
@@ -259,7 +259,7 @@ class StreamCallHandle implements StreamCall {
     return this.#stream.writeWith(message);
   }
 
-  writeFramed(messages: Uint8Array): boolean {
+  writeFramed(messages: Uint8Array | OutgoingMessage): boolean {
     return this.#stream.writeFramed(messages);
   }
 

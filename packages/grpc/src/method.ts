@@ -105,10 +105,10 @@ export interface StreamCall extends CallInfo {
   /** Like {@link write}. */
   writeWith(message: OutgoingMessage): boolean;
   /**
-   * Like {@link write}, for any number of whole messages, each after its prefix: a zero byte and its length in four
-   * bytes, big-endian. The calls of this package's server have it.
+   * Like {@link write} or {@link writeWith}, for any number of whole messages, each after its prefix: a zero byte and
+   * its length in four bytes, big-endian. The calls of this package's server have it.
    */
-  writeFramed?(messages: Uint8Array): boolean;
+  writeFramed?(messages: Uint8Array | OutgoingMessage): boolean;
   /**
    * Sends one message, as {@link UnaryCall.respondFrom} does. Until that is complete, a write throws `GRPC_MISUSED`, and
    * `end` truncates the message; its status is then not OK.

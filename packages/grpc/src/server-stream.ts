@@ -33,7 +33,7 @@ export interface CallConnection {
   /** Sends one of several messages. */
   sendParts(call: ServerStream, parts: readonly Uint8Array[]): void;
   sendMessage(call: ServerStream, message: OutgoingMessage): void;
-  sendFramed(call: ServerStream, messages: Uint8Array): void;
+  sendFramed(call: ServerStream, messages: Uint8Array | OutgoingMessage): void;
   sendFrom(call: ServerStream, source: MessageSource): Promise<boolean>;
   /** Responds to a request that is not gRPC. */
   respondHttp(call: ServerStream, response: PlainHttpResponse): void;

@@ -176,9 +176,12 @@ describe('write', () => {
     const framed = Buffer.alloc(6 * 60_000, Buffer.of(0, 0, 0, 0, 1, 7));
     expect(call.writeFramed!(framed)).toBe(false);
     call.write(Buffer.of(8));
+    call.writeFramed!({ byteLength: 5, writeTo: (into, at) => void into.fill(0, at, at + 5) });
     peer.connection.receive(Buffer.concat([windowUpdate(0, 400_000), windowUpdate(1, 400_000)]), 0);
     const sent = peer.taken().flatMap(({ type, payload }) => (type === FrameType.Data ? [payload] : []));
-    expect(Buffer.concat(sent).equals(Buffer.concat([framed, Buffer.of(0, 0, 0, 0, 1, 8)]))).toBe(true);
+    expect(Buffer.concat(sent).equals(Buffer.concat([framed, Buffer.of(0, 0, 0, 0, 1, 8), Buffer.alloc(5)]))).toBe(
+      true,
+    );
   });
 
   it('takes only their own size for short messages that wait', () => {

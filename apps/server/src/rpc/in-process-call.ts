@@ -258,7 +258,7 @@ export class InProcessStreamCall extends InProcessCall implements StreamCall {
   }
 }
 
-function encodeMessage(message: OutgoingMessage): Uint8Array {
+export function encodeMessage(message: OutgoingMessage): Uint8Array {
   const bytes = new Uint8Array(message.byteLength);
   message.writeTo(bytes, 0);
   return bytes;

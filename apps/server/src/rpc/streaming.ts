@@ -8,6 +8,7 @@ import type { Authorizer, CallAuthorization } from '../admission/authorization.j
 import type { Auditor, MethodAudit, StreamAudit } from '../audit/auditor.js';
 import { toRpcError } from './errors.js';
 import { GrpcCall } from './grpc-call.js';
+import { encodeMessage } from './in-process-call.js';
 import { type Check, checksOf, type Interceptor, runChecks } from './interceptors.js';
 import type { MethodMetrics, RpcMetrics } from './metrics.js';
 import type { OutgoingMessage, StreamCall, StreamControl, StreamHandler } from './service.js';
@@ -182,16 +183,17 @@ class GrpcStreamCall extends GrpcCall implements StreamCall<unknown, unknown>, S
   }
 
   /** See `WatchStream.writeFramed` of `@kontiki/rules`. */
-  writeFramed(responses: Uint8Array, count: number): boolean {
+  writeFramed(responses: Uint8Array | OutgoingMessage, count: number): boolean {
     if (this.cancelled) return true;
     this.#method.counts.messagesSent.add(count);
-    this.#method.metrics.sentBytes.add(responses.length - count * PREFIX_BYTES);
+    this.#method.metrics.sentBytes.add(responses.byteLength - count * PREFIX_BYTES);
     if (this.#raw.writeFramed !== undefined) return this.#raw.writeFramed(responses);
-    const view = new DataView(responses.buffer, responses.byteOffset, responses.length);
+    const bytes = responses instanceof Uint8Array ? responses : encodeMessage(responses);
+    const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
     let hasRoom = true;
-    for (let start = 0; start < responses.length; ) {
+    for (let start = 0; start < bytes.length; ) {
       const end = start + PREFIX_BYTES + view.getUint32(start + 1);
-      hasRoom = this.#raw.write(responses.subarray(start + PREFIX_BYTES, end));
+      hasRoom = this.#raw.write(bytes.subarray(start + PREFIX_BYTES, end));
       start = end;
     }
     return hasRoom;

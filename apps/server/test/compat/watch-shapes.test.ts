@@ -39,7 +39,7 @@ async function shapesOf(kind: ServerKind, ...flags: readonly string[]): Promise<
   const burst = (length: number, bytes: number): Promise<void> =>
     commit(...Array.from({ length }, (_, i) => ok(client.kv.put(entry(i, bytes)))));
 
-  open('live', {});
+  for (const watchId of [0n, 1n, 2n]) open(`id ${watchId}`, { watchId });
   open('in fragments', { fragment: true, prevKv: true, watchId: 300n });
   await reach(/^created/);
   await burst(BURST, 10);

@@ -1,34 +1,42 @@
 import type { Event } from '@kontiki/mvcc';
 import type { HeaderField } from '../header.js';
+import type { WholeMessage } from '../response/planned-message.js';
 import { groupByRevision, type ResponseEvents } from './event-revisions.js';
 import { eventsBytes, putEvents } from './watch-response-encoder.js';
 
 /** gRPC's prefix of a message: a flag for compression, and the length in four bytes. */
 const PREFIX_BYTES = 5;
 
-/** Encoded responses for one watcher, each after its gRPC prefix. */
-export class FramedResponses {
+/** Encoded responses for the first watcher that got them, each after its gRPC prefix. */
+interface Template {
   readonly bytes: Uint8Array;
+  readonly idField: Uint8Array;
+  /** Where each response has the id. */
+  readonly idOffsets: readonly number[];
+}
+
+/** The responses of a template, for a watcher whose encoded id has the same length. */
+export class FramedResponses implements WholeMessage {
+  readonly byteLength: number;
+  readonly count: number;
+  /** The bytes of the template, if it has the same id. */
+  readonly shared: Uint8Array | undefined;
+  readonly #template: Template;
   readonly #idField: Uint8Array;
-  /** Where each response has the id of the watcher. */
-  readonly #idOffsets: readonly number[];
 
-  constructor(bytes: Uint8Array, idField: Uint8Array, idOffsets: readonly number[]) {
-    this.bytes = bytes;
+  constructor(template: Template, idField: Uint8Array) {
+    this.byteLength = template.bytes.length;
+    this.count = template.idOffsets.length;
+    this.shared = idField === template.idField ? template.bytes : undefined;
+    this.#template = template;
     this.#idField = idField;
-    this.#idOffsets = idOffsets;
   }
 
-  get count(): number {
-    return this.#idOffsets.length;
-  }
-
-  /** The same responses for a watcher whose encoded id has the same length. */
-  withId(idField: Uint8Array): FramedResponses {
-    if (idField === this.#idField) return this;
-    const bytes = this.bytes.slice();
-    for (const offset of this.#idOffsets) for (let i = 0; i < idField.length; i++) bytes[offset + i] = idField[i]!;
-    return new FramedResponses(bytes, idField, this.#idOffsets);
+  writeTo(into: Uint8Array, at: number): void {
+    const { bytes, idOffsets } = this.#template;
+    const idField = this.#idField;
+    into.set(bytes, at);
+    for (const offset of idOffsets) for (let i = 0; i < idField.length; i++) into[at + offset + i] = idField[i]!;
   }
 }
 
@@ -39,7 +47,7 @@ export class SplitBatch {
   readonly eventBytes: number;
   readonly #headers: HeaderField;
   /** By the length of the encoded id. */
-  readonly #framed: (FramedResponses | undefined)[] = [];
+  readonly #templates: (Template | undefined)[] = [];
 
   constructor(events: readonly Event[], mergedRevision: number, headers: HeaderField) {
     this.responses = groupByRevision(events, mergedRevision);
@@ -48,10 +56,10 @@ export class SplitBatch {
   }
 
   framed(idField: Uint8Array): FramedResponses {
-    return (this.#framed[idField.length] ??= this.#encode(idField)).withId(idField);
+    return new FramedResponses((this.#templates[idField.length] ??= this.#encode(idField)), idField);
   }
 
-  #encode(idField: Uint8Array): FramedResponses {
+  #encode(idField: Uint8Array): Template {
     let length = this.eventBytes;
     for (const { revision } of this.responses)
       length += PREFIX_BYTES + this.#headers.byteLength(revision) + idField.length;
@@ -67,6 +75,6 @@ export class SplitBatch {
       view.setUint32(start + 1, end - start - PREFIX_BYTES);
       start = end;
     }
-    return new FramedResponses(bytes, idField, idOffsets);
+    return { bytes, idField, idOffsets };
   }
 }

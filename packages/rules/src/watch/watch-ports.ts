@@ -5,6 +5,7 @@ import type { Clock, Counter, Histogram, Random, Synchronous } from '@kontiki/st
 import type { AccessRule } from '../access-rules.js';
 import type { EncodedParts } from '../encoded-parts.js';
 import type { HeaderSource } from '../header.js';
+import type { WholeMessage } from '../response/planned-message.js';
 import type { BatchSplitter } from './batch-splitter.js';
 import type { PlannedResponses } from './planned-responses.js';
 import type { WatchIdTable } from './watch-id-table.js';
@@ -32,10 +33,10 @@ export interface WatchStream {
   /** Like {@link write}, for a response that copies itself into the send buffer. Optional: it saves a copy. */
   writeWith?(response: { readonly byteLength: number; writeTo(into: Uint8Array, at: number): void }): boolean;
   /**
-   * Like {@link write}, for `count` encoded responses, each after its gRPC prefix of five bytes. Must not change the
-   * bytes, which other streams get too. Optional: it saves a call for each response.
+   * Like {@link write} or {@link writeWith}, for `count` responses, each after its gRPC prefix of five bytes. Must not
+   * change the bytes, which other streams get too. Optional: it saves a call for each response.
    */
-  writeFramed?(responses: Uint8Array, count: number): boolean;
+  writeFramed?(responses: Uint8Array | WholeMessage, count: number): boolean;
   /** Resolves when the send buffer has space again, or the client has disconnected. */
   drained(): Promise<void>;
 }

@@ -352,7 +352,7 @@ export class WatchSession implements WatchConsumer {
 function write(stream: WatchStream, response: Exclude<Response, PlannedResponses>): boolean {
   if (response instanceof EventsResponse)
     return stream.writeWith?.(response) ?? stream.write(new EncodedParts([response.encode()]));
-  if (response instanceof FramedResponses) return stream.writeFramed!(response.bytes, response.count);
+  if (response instanceof FramedResponses) return stream.writeFramed!(response.shared ?? response, response.count);
   if (!Array.isArray(response)) return stream.write(response);
   // All at once: the send buffer counts toward the memory budget, and a rest that waited here would not.
   let hasRoom = true;
@@ -361,7 +361,7 @@ function write(stream: WatchStream, response: Exclude<Response, PlannedResponses
 }
 
 function heldBytes(response: Response): number {
-  if (response instanceof FramedResponses) return response.bytes.length;
+  if (response instanceof FramedResponses) return response.byteLength;
   if (Array.isArray(response)) return response.reduce((sum, each) => sum + heldBytes(each), 0);
   if (response instanceof EventsResponse) return response.byteLength;
   if (response instanceof EncodedParts) return response.parts.reduce((sum, { length }) => sum + length, 0);

@@ -27,8 +27,11 @@ async function serve({ isFramed = true, responsePerRevision = true } = {}) {
     drained: () => (drained = new Deferred()).promise,
   };
   if (isFramed) {
-    stream.writeFramed = (bytes) => {
-      for (let rest = Buffer.from(bytes); rest.length > 0; rest = rest.subarray(5 + rest.readUint32BE(1)))
+    stream.writeFramed = (responses) => {
+      const bytes = Buffer.alloc(3 + responses.byteLength);
+      if ('writeTo' in responses) responses.writeTo(bytes, 3);
+      else bytes.set(responses, 3);
+      for (let rest = bytes.subarray(3); rest.length > 0; rest = rest.subarray(5 + rest.readUint32BE(1)))
         sent.push(rpc.WatchResponse.decode(rest.subarray(5, 5 + rest.readUint32BE(1))));
       return false;
     };
@@ -72,7 +75,7 @@ describe.each([true, false])('a burst (the stream has `writeFramed`: %s)', (isFr
     [50, 100_000],
   ])('of %i revisions of %i bytes has a response for each', async (count, bytes) => {
     const { create, put, read } = await serve({ isFramed });
-    const ids = [0n, 1n, 2n, 5000n];
+    const ids = [0n, 1n, 2n, 3n, 5000n];
     for (const watchId of ids) create({ watchId, fragment: watchId === 2n });
     put(count, bytes);
     put(1, 1, 'other');
