@@ -177,6 +177,16 @@ export class DataSender<Stream extends OutgoingStream> {
     this.#send(stream);
   }
 
+  /** Queues messages that have their prefixes already. */
+  queueFramed(stream: Stream, messages: Uint8Array | OutgoingMessage): void {
+    if (messages.byteLength === 0) return;
+    const bytes = 'writeTo' in messages ? this.encode(messages) : messages;
+    (stream.queue ??= []).push(bytes);
+    stream.queuedBytes += bytes.length;
+    this.queued.reserve(bytes.length);
+    this.#send(stream);
+  }
+
   /** Queues the last message of a stream, which is encoded as it is sent. */
   queuePieces(stream: Stream, pieces: MessagePieces, length: number): void {
     queueMessage(stream, [], length);
