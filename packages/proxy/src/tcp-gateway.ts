@@ -1,6 +1,7 @@
 import type { LookupAddress } from 'node:dns';
 import { connect, createServer, type LookupFunction, type Server, type Socket } from 'node:net';
 import type { Clock, Logger, Timer } from '@kontiki/std';
+import { enableKeepAlive } from '@kontiki/std/node';
 import { type ProxiedEndpoint, splitAddress } from './endpoints.js';
 
 export interface TcpGatewayOptions {
@@ -23,8 +24,8 @@ interface Remote extends ProxiedEndpoint {
 }
 
 const CONNECT_TIMEOUT_MS = 10_000;
-/** The client may still send after the server has ended, and the other way round. Keep-alive finds a lost machine. */
-const SOCKET_OPTIONS = { allowHalfOpen: true, noDelay: true, keepAlive: true, keepAliveInitialDelay: 15_000 };
+/** The client may still send after the server has ended, and the other way round. */
+const SOCKET_OPTIONS = { allowHalfOpen: true, noDelay: true };
 
 /** Forwards each connection to one of the endpoints, in turn, and reads nothing of it. */
 export class TcpGateway {
@@ -37,7 +38,7 @@ export class TcpGateway {
   constructor(options: TcpGatewayOptions) {
     this.#options = options;
     this.#remotes = options.endpoints.map((endpoint) => ({ ...endpoint, isActive: true, credit: 0 }));
-    this.server = createServer(SOCKET_OPTIONS, (client) => void this.#forward(client));
+    this.server = createServer(SOCKET_OPTIONS, (client) => void this.#forward(enableKeepAlive(client)));
     this.server.maxConnections = options.maxConnections;
     // For example without a free descriptor. Errors of `listen` go to its caller.
     this.server.once('listening', () =>
@@ -97,7 +98,7 @@ export class TcpGateway {
         (error: Error) => done(error, []),
       );
     return new Promise((resolve) => {
-      const socket = connect({ ...splitAddress(remote.address), ...SOCKET_OPTIONS, lookup });
+      const socket = enableKeepAlive(connect({ ...splitAddress(remote.address), ...SOCKET_OPTIONS, lookup }));
       const failed = (reason: string): void => {
         socket.destroy();
         if (remote.isActive) {

@@ -2,7 +2,7 @@ import type { Agent, AgentOptions, ClientRequest, RequestOptions } from 'node:ht
 import { connect, isIP, type NetConnectOpts, type OnReadOpts, type Socket } from 'node:net';
 import type { ConnectionOptions, TLSSocket } from 'node:tls';
 import { type EndpointUrl, isSecure, parseUrls } from '@kontiki/daemon/flags';
-import { systemResolver } from '@kontiki/std/node';
+import { enableKeepAlive, systemResolver } from '@kontiki/std/node';
 
 const { Agent: HttpAgent, request } = process.getBuiltinModule('node:http');
 
@@ -51,7 +51,7 @@ class PeerAgent extends HttpAgent {
     options: DialOptions,
     done?: (error: Error | null, socket: Socket) => void,
   ): Socket | undefined {
-    if (options.secure !== true) return connect({ ...(options as NetConnectOpts), lookup: systemResolver.lookup });
+    if (options.secure !== true) return connectPlain(options as NetConnectOpts);
     if (this.#tls === undefined) {
       done?.(new Error(NO_TLS), undefined as never);
       return undefined;
@@ -72,6 +72,10 @@ class PeerAgent extends HttpAgent {
 
 const NO_TLS = 'the peer URL requires TLS: set --peer-cert-file and --peer-key-file, or --peer-trusted-ca-file';
 
+function connectPlain(options: NetConnectOpts): Socket {
+  return enableKeepAlive(connect({ ...options, lookup: systemResolver.lookup }));
+}
+
 function secureOptions(host: string | null | undefined): ConnectionOptions {
   return { ...(host && isIP(host) === 0 && { servername: host }), ALPNProtocols: ['http/1.1'] };
 }
@@ -82,7 +86,9 @@ function secureOptions(host: string | null | undefined): ConnectionOptions {
  */
 export function createDialer(secure?: SecureDialer, localAddress?: string): Dialer {
   let required: { readonly servername: string } | undefined;
-  const tls: SecureDialer | undefined = secure && { connect: (options) => secure.connect({ ...options, ...required }) };
+  const tls: SecureDialer | undefined = secure && {
+    connect: (options) => enableKeepAlive(secure.connect({ ...options, ...required })),
+  };
   const local = localAddress === undefined ? {} : { localAddress };
   const unpooled = new PeerAgent({ keepAlive: false, ...local }, tls);
   return {
@@ -91,7 +97,7 @@ export function createDialer(secure?: SecureDialer, localAddress?: string): Dial
     connect(url, onRead) {
       const onread = { buffer: Buffer.allocUnsafeSlow(READ_BUFFER_BYTES), callback: onRead };
       const address = url.kind === 'unix' ? { path: url.path } : { host: url.host, port: url.port, ...local };
-      if (!isSecure(url)) return connect({ ...address, lookup: systemResolver.lookup, onread });
+      if (!isSecure(url)) return connectPlain({ ...address, onread });
       if (tls === undefined) throw new Error(NO_TLS);
       return tls.connect({ ...address, ...secureOptions(url.kind === 'unix' ? 'localhost' : url.host), onread });
     },

@@ -13,8 +13,6 @@ export type HandleRequest = (
   },
 ) => Promise<HttpResponse | StreamedHttpResponse>;
 
-/** Idle time after which the system sends TCP keepalive probes. */
-const KEEPALIVE_MS = 60_000;
 const LINE_END = 0x0a;
 
 /**
@@ -37,7 +35,6 @@ export class WebSocketGateway {
 
   /** @param head  the bytes that followed the upgrade request */
   open(request: IncomingMessage, socket: Duplex, head: Buffer, handle: HandleRequest): void {
-    request.socket.setKeepAlive(true, KEEPALIVE_MS);
     this.#server ??= new WebSocketServer({
       noServer: true,
       clientTracking: false,

@@ -1,5 +1,6 @@
 import { createServer, type Server, type Socket } from 'node:net';
 import { assert, type Clock, type Logger } from '@kontiki/std';
+import { enableKeepAlive } from '@kontiki/std/node';
 import { addressPrefix } from '../address/address-prefix.js';
 import { remoteAddressOf } from '../address/remote-address.js';
 import { type EndpointUrl, isSecure } from '../flags/urls.js';
@@ -143,7 +144,7 @@ export class ConnectionMux {
   async open(urls: readonly EndpointUrl[]): Promise<void> {
     const security: PortSecurity = { tls: urls.some(isSecure), plaintext: !urls.every(isSecure) };
     assert(!security.tls || this.#tls !== undefined, 'a secure address has a certificate');
-    const server = createServer({ noDelay: true }, (socket) => this.#accept(socket, security));
+    const server = createServer({ noDelay: true }, (socket) => this.#accept(enableKeepAlive(socket), security));
     await bindTo(server, urls[0]!, this.#bindOptions);
     for (const url of urls) this.#urls.set(url.text, boundUrl(server, url));
     server.on('error', (error) => this.#logger.error('listener failed', { url: urls[0]!.text, error }));

@@ -1,6 +1,7 @@
 import type { Socket } from 'node:net';
 import type { ConnectionOptions } from 'node:tls';
 import { type Clock, messageOf, type Timer } from '@kontiki/std';
+import { enableKeepAlive } from '@kontiki/std/node';
 import type { Address } from '../client/address.js';
 import { ClientConnection, type ClientConnectionOptions } from '../client/connection.js';
 import { compactChunk } from './compact-chunk.js';
@@ -83,6 +84,7 @@ export class ClientSocket {
     this.#socket = socket;
     this.#writer = new SocketWriter(socket, pool);
     socket.setNoDelay(true);
+    enableKeepAlive(socket);
     socket.on('data', (chunk: Buffer) => {
       this.connection.receive(compactChunk(chunk), clock.monotonic());
       this.updateRef();

@@ -1,7 +1,7 @@
 import { connect, isIPv6, type Socket } from 'node:net';
 import { connect as connectTls } from 'node:tls';
 import type { Clock, Timer } from '@kontiki/std';
-import { systemResolver } from '@kontiki/std/node';
+import { enableKeepAlive, systemResolver } from '@kontiki/std/node';
 import { RaftError } from '../errors.js';
 import { FrameReader, frame } from './frames.js';
 
@@ -45,7 +45,7 @@ export function dial(address: string, tls: TransportTls | undefined, connected: 
       ? connect({ host, port, lookup, noDelay: true }, connected)
       : connectTls({ host, port, lookup, ca: pem(tls.ca), cert: pem(tls.cert), key: pem(tls.key) }, connected);
   socket.setNoDelay(true);
-  return socket;
+  return enableKeepAlive(socket);
 }
 
 /** The error for a connection that has timed out. It names DNS if the lookup is the cause. */

@@ -2,7 +2,7 @@ import { once, setMaxListeners } from 'node:events';
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
 import { createServer as createTlsServer, type TLSSocket } from 'node:tls';
 import { type Clock, type Logger, noopLogger, type Random } from '@kontiki/std';
-import { systemClock, systemRandom } from '@kontiki/std/node';
+import { enableKeepAlive, systemClock, systemRandom } from '@kontiki/std/node';
 import type { Transport } from '../driver/ports.js';
 import { RaftError } from '../errors.js';
 import type { Message, SnapshotMessage } from '../message.js';
@@ -123,6 +123,7 @@ export class TcpTransport implements Transport {
     setMaxListeners(0, this.#closing.signal);
     server.on(options.tls === undefined ? 'connection' : 'secureConnection', (socket: Socket) => this.#accept(socket));
     server.on('connection', (socket: Socket) => {
+      enableKeepAlive(socket);
       this.#connections.add(socket.on('close', () => this.#connections.delete(socket)));
     });
     server.on('tlsClientError', (error: Error, socket: TLSSocket) => {

@@ -1,0 +1,21 @@
+import type { Socket } from 'node:net';
+
+/**
+ * Just under a minute, which is shorter than the idle limits of common firewalls and NAT. Probing more often would lose
+ * more connections in a short outage, because older versions of Node give up ten seconds after the first probe.
+ */
+const IDLE_MS = 55_000;
+/** As in Go. Versions of Node without these arguments ignore them, and send ten probes, one each second. */
+const PROBE_INTERVAL_MS = 15_000;
+const PROBES = 9;
+
+type SetKeepAlive = (enable: boolean, idleMs: number, intervalMs: number, count: number) => unknown;
+
+/**
+ * Turns on TCP keep-alive, so that firewalls do not forget an idle connection, and a lost machine is noticed. The socket
+ * may use TLS, and may still be connecting. A unix socket is left as it is.
+ */
+export function enableKeepAlive<S extends Socket>(socket: S): S {
+  (socket.setKeepAlive as SetKeepAlive)(true, IDLE_MS, PROBE_INTERVAL_MS, PROBES);
+  return socket;
+}
