@@ -40,8 +40,10 @@ export interface CallTableHost {
 const EXPIRED: Status = { code: StatusCode.DeadlineExceeded, details: 'context deadline exceeded' };
 /** Shorter request headers do not count as received bytes. */
 const UNCOUNTED_HEADER_BYTES = 2048;
-/** A call that is reset sooner counts as a possible rapid-reset attack (CVE-2023-44487). */
+/** An unanswered call that is reset sooner counts as a possible rapid-reset attack (CVE-2023-44487). */
 const RAPID_RESET_MS = 100;
+/** What can be under way when the server ends a call: its message, the end of its request, and its cancellation. */
+const LATE_FRAMES_PER_CALL = 3;
 
 /**
  * The open calls of one server connection.
@@ -69,6 +71,7 @@ export class CallTable implements CallConnection {
   readonly #recent = new RecentStreams();
   /** Complete calls that wait for their handler because too much output is queued. */
   readonly #deferred: Deferrable[] = [];
+  #expectedLateFrames = 0;
   #resuming = false;
   #headerBlockBytes = 0;
 
@@ -225,11 +228,19 @@ export class CallTable implements CallConnection {
   }
 
   reset(call: ServerStream, nowMs: number): void {
-    const rapid = nowMs - call.openedMs < RAPID_RESET_MS;
+    // A client reaches its deadline a little before the server does. Calls that expire here are not counted either.
+    const patienceMs = Math.min(RAPID_RESET_MS, (call.deadlineMs - call.openedMs) / 2);
+    const rapid = !call.headersSent && nowMs - call.openedMs < patienceMs;
     call.cancel();
     this.#close(call, false);
     this.resumeDeferred();
     if (rapid) this.#host.countSuspicious('resets', 'maxResets');
+  }
+
+  /** Counts a frame of a closed call as suspicious, unless the calls that the server has ended can explain it. */
+  lateFrame(): void {
+    if (this.#expectedLateFrames > 0) this.#expectedLateFrames--;
+    else this.#host.countSuspicious('idleFrames', 'maxIdleFrames');
   }
 
   /** Resets a stream, open or not, because the client violated the protocol. */
@@ -376,6 +387,7 @@ export class CallTable implements CallConnection {
   }
 
   #onCallSent(call: ServerStream): void {
+    this.#expectedLateFrames = Math.min(this.#expectedLateFrames + LATE_FRAMES_PER_CALL, this.#limits.maxIdleFrames);
     // The response is complete: the client should not send more.
     if (!call.endStreamReceived) this.sender.writer.numberFrame(FrameType.RstStream, call.id, ErrorCode.NoError);
     this.#close(call, !call.endStreamReceived);

@@ -202,7 +202,7 @@ export class FrameHandler implements FrameSink {
     if (this.#calls.isIdle(id)) return this.#host.fail(ErrorCode.ProtocolError, 'RST_STREAM on an idle stream');
     const call = this.#calls.get(id);
     if (call !== undefined) this.#calls.reset(call, this.nowMs);
-    else this.#host.countSuspicious('idleFrames', 'maxIdleFrames');
+    else this.#calls.lateFrame();
   }
 
   #onSettings(flags: number, bytes: Buffer, start: number, end: number): void {
@@ -259,6 +259,6 @@ export class FrameHandler implements FrameSink {
     // If the stream is too old to be remembered, HEADERS may be trailers sent before our reset arrived, or an id out of
     // order.
     if (headers && ending === undefined) return this.#host.fail(ErrorCode.ProtocolError, 'stream ids must increase');
-    this.#host.countSuspicious('idleFrames', 'maxIdleFrames');
+    this.#calls.lateFrame();
   }
 }

@@ -29,12 +29,15 @@ export interface GrpcLimits {
 
   /** Time window of the four counts below. */
   readonly floodWindowMs: number;
-  /** Calls that were reset within 100 ms, violated the protocol, or were rejected. */
+  /**
+   * Calls that violated the protocol, were rejected, or were reset before any response, within 100 ms and within half of
+   * their timeout.
+   */
   readonly maxResets: number;
   readonly maxSettings: number;
   /** Without those that follow a response. */
   readonly maxPings: number;
-  /** Frames without effect: empty DATA, PRIORITY, unknown types, frames of closed calls. */
+  /** Frames without effect: empty DATA, PRIORITY, unknown types, frames of closed calls beyond three per response. */
   readonly maxIdleFrames: number;
 
   /**

@@ -125,6 +125,37 @@ describe('a flood ends the connection', () => {
     expect(peer.connection.endedReason).toBeUndefined();
   });
 
+  it('and calls that are cancelled after a response do not count', () => {
+    const { peer, streams } = held({ maxResets: 10 });
+    for (const id of ids(50)) {
+      peer.send(headers(id, request('/t.T/Stream')));
+      streams.at(-1)!.write(Buffer.from('answer'));
+      peer.send(reset(id));
+    }
+    expect(peer.connection.endedReason).toBeUndefined();
+  });
+
+  it('and cancellations that cross the end of their calls count only if they are repeated', () => {
+    const { peer } = held({ maxIdleFrames: 10 });
+    for (const id of ids(50)) peer.send(call(id, ECHO), reset(id));
+    expect(peer.connection.endedReason).toBeUndefined();
+    peer.send(...Array.from({ length: 50 }, () => reset(1)));
+    expect(peer.connection.endedReason).toBe('limit maxIdleFrames');
+  });
+
+  it.each([
+    [19, undefined],
+    [0, 'limit maxResets'],
+  ])('and calls with a timeout of 20 ms that are cancelled after %i ms end it with: %s', (afterMs, reason) => {
+    const { peer } = held({ maxResets: 10 });
+    for (const id of ids(11)) {
+      peer.send(headers(id, request(HOLD, [['grpc-timeout', '20m']])), data(id, message('x')));
+      peer.wait(afterMs);
+      peer.send(reset(id));
+    }
+    expect(peer.connection.endedReason).toBe(reason);
+  });
+
   it('and calls that are cancelled later do not count', () => {
     const { peer, calls } = held({ maxResets: 10 });
     for (let id = 1; id < 101; id += 2) {
