@@ -4,7 +4,7 @@ import { type GrpcEngineOptions, needsBuiltinEngine, unknownPath } from '@kontik
 import { loadGrpcJs } from '@kontiki/daemon/grpc-js';
 import { createHttp2Handler, createPageGuard, Http2Server, HttpServer } from '@kontiki/daemon/http';
 import type { ServerLogger } from '@kontiki/daemon/log';
-import { ConnectionLimit, listen } from '@kontiki/daemon/net';
+import { ConnectionLimit, IdleConnections, listen } from '@kontiki/daemon/net';
 import { CleanupStack } from '@kontiki/daemon/process';
 import { openProfiles } from '@kontiki/daemon/profiling';
 import { createTlsHandshaker, type TlsOptions, tlsSide, tlsVersions } from '@kontiki/daemon/tls';
@@ -97,7 +97,8 @@ async function start(values: Values, log: Logger, stopSteps: CleanupStack): Prom
   stopSteps.push(() => profiles?.close());
   const routes = proxyRoutes({ upstream, tls: dial.options, watches, cache });
   const guard = createPageGuard({ urls: [`http://${values['advertise-client-url'].replace(/^\w+:\/\//, '')}`] });
-  const httpOptions = { access: undefined, guard, clock, logger: log };
+  const idle = new IdleConnections(clock);
+  const httpOptions = { access: undefined, guard, idle, clock, logger: log };
   const http = new HttpServer({ ...httpOptions, routes: new Map([...routes, ...(profiles?.routes ?? [])]) });
   // Others than clients may reach that address, so it has no profiles.
   const metrics = new HttpServer({ ...httpOptions, routes });
@@ -121,7 +122,7 @@ async function start(values: Values, log: Logger, stopSteps: CleanupStack): Prom
     logger: log,
   });
   stopSteps.push(() => handshaker?.close());
-  const options = { clock, logger: log, tls: handshaker?.handshaker, connectionLimit: ConnectionLimit.ofProcess() };
+  const options = { clock, logger: log, tls: handshaker?.handshaker, connectionLimit: ConnectionLimit.ofProcess(idle) };
   const listeners = [await listen(clientUrls, handlers, options)];
   stopSteps.push(async () => {
     await Promise.all([

@@ -27,7 +27,7 @@ export class Frontends {
 
   /** Opens an HTTP/1.1 server. It gets connections by `accept`, or by {@link serveHttp}. */
   openHttp(options: Pick<HttpOptions, 'routes' | 'access' | 'guard' | 'intercept' | 'limits' | 'pauseMs'>): HttpServer {
-    const server = new HttpServer({ ...options, ...this.#shared });
+    const server = new HttpServer({ ...options, ...this.#shared, idle: this.#listeners.idle });
     this.add((graceMs) => server.close(graceMs));
     return server;
   }

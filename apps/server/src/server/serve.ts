@@ -91,7 +91,7 @@ export function serveClients(
     listeners.clients,
     [...options.listening.clientUrls, ...clientHttpUrls].some(isSecure),
     (keep) => {
-      const connections = rpc.closeInactive(keep) + http.closeStalled(keep);
+      const connections = rpc.closeInactive(keep) + http.closeStalled(keep) + listeners.idle.closeOldest();
       if (connections > 0) logger.named('server').warn(CLOSED_INACTIVE, { connections });
     },
   );

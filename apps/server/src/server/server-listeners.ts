@@ -5,6 +5,7 @@ import {
   ConnectionLimit,
   type ConnectionMux,
   ConnectionQueue,
+  IdleConnections,
   listen,
   type ProtocolHandlers,
 } from '@kontiki/daemon/net';
@@ -29,6 +30,7 @@ export interface ServerListeners {
   readonly bound: BoundUrls;
   /** Of the client addresses. Members and monitoring never wait for memory. */
   readonly clients: ConnectionQueue;
+  readonly idle: IdleConnections;
   serve(kind: Kind, handler: ConnectionHandler): void;
   close(): Promise<void>;
 }
@@ -45,15 +47,16 @@ export async function openListeners(
   logger: ServerLogger,
 ): Promise<ServerListeners> {
   const handlers: Partial<Record<Kind, ConnectionHandler>> = {};
+  const idle = new IdleConnections(systemClock);
   const options = {
     isHeld: true,
     clock: systemClock,
     logger: logger.named('listen'),
-    connectionLimit: ConnectionLimit.ofProcess(),
+    connectionLimit: ConnectionLimit.ofProcess(idle),
     reusePort: listening.reusePort ?? false,
     beside: [...listening.clientUrls, ...listening.clientHttpUrls, ...listening.peerUrls, ...listening.metricsUrls],
   };
-  const clients = new ConnectionQueue(systemClock);
+  const clients = new ConnectionQueue(systemClock, idle);
   const opened = new Map<ConnectionMux, readonly Kind[]>();
   const open = async (
     urls: readonly EndpointUrl[],
@@ -97,6 +100,7 @@ export async function openListeners(
     urls: [...opened.keys()].flatMap((mux) => mux.urls),
     bound,
     clients,
+    idle,
     serve(kind, handler) {
       handlers[kind] = handler;
       for (const [mux, kinds] of opened) if (kinds.every((each) => handlers[each] !== undefined)) mux.release();

@@ -4,6 +4,7 @@ import type { Duplex } from 'node:stream';
 import { type Clock, Deferred, type Logger } from '@kontiki/std';
 import { remoteAddressOf } from '../address/remote-address.js';
 import type { ConnectionInfo } from '../net/connection-mux.js';
+import type { IdleConnections } from '../net/idle-connections.js';
 import { type AccessRequest, type AccessRules, checkAccess } from './access.js';
 import { BodyAdmission, SHORT_BODY_BYTES } from './body-admission.js';
 import { BodyBudget, BodyBuffer } from './body-buffer.js';
@@ -37,6 +38,8 @@ export interface HttpOptions {
   readonly clock: Clock;
   readonly logger: Logger;
   readonly limits?: Partial<HttpLimits>;
+  /** Gets the connections that are between two requests. The server itself keeps them open. */
+  readonly idle?: IdleConnections;
   /** Slows clients down: the time after a request with a long body until the next one is admitted. */
   readonly pauseMs?: () => number;
 }
@@ -56,8 +59,6 @@ export interface HttpLimits {
   readonly bodyTimeoutMs: number;
   /** A request that was rejected before its end closes its connection after this time without further bytes. */
   readonly lingerTimeoutMs: number;
-  /** Time without a request after which a connection is closed. */
-  readonly idleTimeoutMs: number;
   /** Interval in which `headersTimeoutMs` is checked. */
   readonly checkIntervalMs: number;
 }
@@ -70,7 +71,6 @@ const DEFAULT_LIMITS: HttpLimits = {
   headersTimeoutMs: 10_000,
   bodyTimeoutMs: 120_000,
   lingerTimeoutMs: 5000,
-  idleTimeoutMs: 120_000,
   checkIntervalMs: 1000,
 };
 
@@ -96,8 +96,8 @@ export class HttpServer {
   readonly #bodyBudget: BodyBudget;
   readonly #admission: BodyAdmission;
   readonly #sockets = new Map<Socket, HttpConnectionInfo>();
-  /** Sockets with a request in progress. */
-  readonly #busy = new WeakSet<Socket>();
+  /** Sockets with a request in progress, and the response to their latest one. */
+  readonly #busy = new WeakMap<Socket, ServerResponse>();
   readonly #stalled: StalledSockets;
   #closing: Deferred<void> | undefined;
 
@@ -113,7 +113,7 @@ export class HttpServer {
         headersTimeout: this.#limits.headersTimeoutMs,
         // Node's own limit would also apply to requests taken over by `intercept`, which may be endless.
         requestTimeout: 0,
-        keepAliveTimeout: this.#limits.idleTimeoutMs,
+        keepAliveTimeout: 0,
         connectionsCheckingInterval: this.#limits.checkIntervalMs,
         // Node 26 consumes the body of an upgrade request, which `#upgrade` then cannot put back. Node 20 lacks the option.
         ...{ shouldUpgradeCallback: (request: IncomingMessage) => this.#opensWebSocket(request) },
@@ -141,6 +141,7 @@ export class HttpServer {
     this.#sockets.set(socket, connection);
     socket.once('close', () => {
       this.#sockets.delete(socket);
+      this.#options.idle?.remove(socket);
       if (this.#sockets.size === 0) this.#closing?.resolve();
     });
     this.#server.emit('connection', socket);
@@ -187,8 +188,13 @@ export class HttpServer {
   #serve(request: IncomingMessage, response: ServerResponse): void {
     const { socket } = request;
     this.#sockets.get(socket)?.onFirstRequest?.();
-    this.#busy.add(socket);
-    response.once('close', () => this.#busy.delete(socket));
+    this.#busy.set(socket, response);
+    this.#options.idle?.remove(socket);
+    response.once('close', () => {
+      if (this.#busy.get(socket) !== response) return;
+      this.#busy.delete(socket);
+      this.#options.idle?.add(socket);
+    });
     try {
       const { intercept } = this.#options;
       if (intercept !== undefined && this.#isAdmitted(request) && intercept(request, response)) return;
@@ -227,6 +233,7 @@ export class HttpServer {
       return;
     }
     onFirstRequest?.();
+    this.#options.idle?.remove(request.socket);
     const caller = { peer: remoteAddressOf(request.socket), identity, secure: 'encrypted' in request.socket };
     webSockets.open(request, socket, head, (message) => this.handle({ ...message, ...caller }));
   }

@@ -3,8 +3,11 @@ import { connect, isIPv6, type ListenOptions, type Server } from 'node:net';
 import { messageOf } from '@kontiki/std';
 import type { EndpointUrl } from '../flags/urls.js';
 
-/** Connections that the system completes before they are accepted. Beyond it, clients retry only after a second. */
-const BACKLOG = 4096;
+/**
+ * Connections that the system completes before they are accepted. Beyond it, clients retry only after a second. The
+ * system lowers it to its own limit, `net.core.somaxconn` on Linux, which is what etcd uses.
+ */
+const BACKLOG = 65_535;
 
 export interface BindOptions {
   /** Whether other processes may listen on the same TCP address. */

@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net';
 import type { Clock, Timer } from '@kontiki/std';
+import type { IdleConnections } from './idle-connections.js';
 
 /** A connection that waits takes about 2 KiB, and what its client has sent. */
 const MAX_WAITING = 1024;
@@ -17,11 +18,14 @@ export class ConnectionQueue {
   /** Whether one more connection fits. */
   hasRoom: () => boolean = () => true;
   readonly #clock: Clock;
+  readonly #idle: IdleConnections | undefined;
   readonly #waiting = new Map<Socket, Waiting>();
   #timer: Timer | undefined;
   #open = 0;
 
-  constructor(clock: Clock) {
+  /** @param idle  connections that are closed when a new one has to wait */
+  constructor(clock: Clock, idle?: IdleConnections) {
+    this.#idle = idle;
     this.#clock = clock;
   }
 
@@ -33,6 +37,7 @@ export class ConnectionQueue {
   /** @param refuse  called instead of `serve` if too many wait, or this one for too long. Must close the socket */
   add(socket: Socket, serve: () => void, refuse: () => void): void {
     if (this.#waiting.size === 0 && this.hasRoom()) return this.#serve(socket, serve);
+    this.#idle?.closeOldest();
     if (this.#waiting.size === MAX_WAITING) return refuse();
     this.#waiting.set(socket, { untilMs: this.#clock.monotonic() + MAX_WAIT_MS, serve, refuse });
     socket.once('close', () => this.#waiting.delete(socket));

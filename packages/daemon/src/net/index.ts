@@ -3,4 +3,5 @@ export { bindTo } from './bind.js';
 export { ConnectionLimit } from './connection-limit.js';
 export { type ConnectionHandler, ConnectionMux, listen, type ProtocolHandlers } from './connection-mux.js';
 export { ConnectionQueue } from './connection-queue.js';
+export { IdleConnections } from './idle-connections.js';
 export { type StallTimer, startStallTimer } from './stall-timer.js';
