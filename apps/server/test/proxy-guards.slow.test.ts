@@ -130,7 +130,7 @@ describe('behind a gRPC proxy', () => {
       return Number(/^grpc_server_started_total\{.*"Authenticate".*\} (\d+)$/m.exec(metrics)![1]);
     };
     const before = await loginsAtServer();
-    const guesses = Array.from({ length: 20 }, () => auth.authenticate({ name: 'guessed', password: 'x' }));
+    const guesses = Array.from({ length: 20 }, (_, i) => auth.authenticate({ name: 'guessed', password: `x${i}` }));
     expect((await Promise.all(guesses)).map(answer)).toContain('etcdserver: too many requests');
     expect((await loginsAtServer()) - before).toBeLessThan(10);
   });

@@ -5,6 +5,7 @@
  * @packageDocumentation
  */
 
+export { WrongPasswords } from './adapters/wrong-passwords.js';
 export { AuthState, type Credential, ROOT } from './auth-state.js';
 export { Backoff, type BackoffOptions } from './backoff.js';
 export { Authenticator, type AuthenticatorOptions } from './driver/authenticator.js';

@@ -49,7 +49,8 @@ const SECTIONS: readonly { readonly title: string; readonly errors: Partial<Read
       TimeoutDueToLeaderFail: 'The leader failed, and the request may have been applied',
       TimeoutDueToConnectionLost: 'The member lost its connection to its peers. The request may have been applied',
       TimeoutWaitAppliedIndex: 'The member is lagging. Retry, on another member if necessary',
-      RequestTooManyRequests: 'The member is overloaded. Retry with backoff',
+      RequestTooManyRequests:
+        'The member is overloaded, or throttles logins after many wrong passwords. Retry with backoff',
       ProposalDropped: 'The request was not applied, and is safe to retry',
       Stopped: 'The member is stopping: use another one',
       Unhealthy:

@@ -118,7 +118,7 @@ function unaryHandler(path: string, { upstream, cache, members, readsInOrder, cl
   if (path === authenticate.path) {
     const logins = new Logins(clock);
     return (call, message) =>
-      logins.attempt(addressOf(call.peer), decodeRequest(authenticate, message).name, () => forward(call, message));
+      logins.attempt(addressOf(call.peer), decodeRequest(authenticate, message), () => forward(call, message));
   }
   if (path === range.path && readsInOrder) {
     return (call, message) =>

@@ -7,8 +7,8 @@ import { expect, it } from 'vitest';
 import { ServerError } from '../errors.js';
 import { UserAuthentication } from './user-authentication.js';
 
-/** Logs in while the proposals of tokens fail one after the other. @returns the user of the token */
-async function loginDuring(...failures: Condition[]): Promise<string> {
+/** @param failures  of the first proposals */
+async function createUsers(failures: Condition[]): Promise<UserAuthentication> {
   const clock = new ManualClock();
   const passwords = new PlainPasswords();
   const auth = new AuthState();
@@ -16,7 +16,7 @@ async function loginDuring(...failures: Condition[]): Promise<string> {
   auth.restore({ enabled: true, revision: 2, users: [user], roles: [] });
   const tokens = new SimpleTokens({ clock });
   const applied = { value: 7 };
-  const users = new UserAuthentication({
+  return new UserAuthentication({
     auth,
     passwords,
     tokens,
@@ -31,6 +31,11 @@ async function loginDuring(...failures: Condition[]): Promise<string> {
       return { token: `${authenticate!.simpleToken}.${applied.value}` } as never;
     },
   });
+}
+
+/** Logs in while the proposals of tokens fail one after the other. @returns the user of the token */
+async function loginDuring(...failures: Condition[]): Promise<string> {
+  const users = await createUsers(failures);
   const { token } = await users.login({ name: 'ann', password: 'secret' }, '127.0.0.1');
   return (await users.identify({ token, commonName: undefined }))!.user;
 }
@@ -40,4 +45,10 @@ it('a login succeeds although the leader changes', async () => {
   await expect(loginDuring('ProposalDropped')).rejects.toMatchObject({ condition: 'ProposalDropped' });
   const twice: Condition[] = ['TimeoutDueToLeaderFail', 'TimeoutDueToLeaderFail'];
   await expect(loginDuring(...twice)).rejects.toMatchObject({ condition: 'TimeoutDueToLeaderFail' });
+});
+
+it('thousands of clients at one address can log in at once', async () => {
+  const users = await createUsers([]);
+  const logins = Array.from({ length: 2000 }, () => users.login({ name: 'ann', password: 'secret' }, '127.0.0.1'));
+  expect(new Set((await Promise.all(logins)).map(({ token }) => token)).size).toBe(logins.length);
 });

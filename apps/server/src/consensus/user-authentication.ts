@@ -7,6 +7,9 @@ import type { Clock } from '@kontiki/std';
 import { filesLostError, ServerError } from '../errors.js';
 import type { Origin } from './propose.js';
 
+/** Per address. All clients behind a proxy or NAT log in at once after a restart. */
+const MAX_WAITING_LOGINS = 10_000;
+
 export interface UserAuthenticationOptions {
   /** Must not reject. Default: no. */
   hasEtcdMember?(): Promise<boolean>;
@@ -49,7 +52,7 @@ export class UserAuthentication {
   constructor(options: UserAuthenticationOptions) {
     this.#options = options;
     const { auth: state, passwords, clock } = options;
-    this.#authenticator = new Authenticator({ state, passwords, clock });
+    this.#authenticator = new Authenticator({ state, passwords, clock, maxWaiting: MAX_WAITING_LOGINS });
   }
 
   get state(): AuthState {

@@ -130,7 +130,8 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
   leadership.onChange(({ isLeader }) => {
     if (!isLeader) snapshots.abortTransfers('this member is not the leader any more');
   });
-  const tokens = new SimpleTokens({ clock, random, ttlSeconds: options.auth.tokenTtlSeconds });
+  // As in etcd, a token has no maximum age: some clients log in only once.
+  const tokens = new SimpleTokens({ clock, random, ttlSeconds: options.auth.tokenTtlSeconds, maxAgeSeconds: Infinity });
   const installer = new SnapshotInstaller({
     tokens,
     context,

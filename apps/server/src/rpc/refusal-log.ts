@@ -4,11 +4,17 @@ import type { Clock, Logger } from '@kontiki/std';
 const INTERVAL_MS = 10_000;
 const MAX_DENIED_USERS = 8;
 
+/** The message with which `Authenticator` refuses a wrong password that it has seen before. */
+export const REPEATED_PASSWORD: RegExp = /^unknown user or wrong password, as before$/;
+
 /** Errors that a setting causes, and the setting. */
 const CAUSES: readonly (readonly [error: RegExp, cause: string])[] = [
   [/^etcdserver: request is too large/, 'it exceeds max-request-bytes'],
   [/^etcdserver: too many operations/, 'it exceeds max-txn-ops'],
   [/^etcdserver: too many requests/, 'the member is overloaded, or a rate limit is reached'],
+  [REPEATED_PASSWORD, 'the client repeats a wrong user name or password'],
+  [/^too many failed attempts/, 'logins from its address are throttled after many different wrong passwords'],
+  [/^too many pending (?:attempts|password checks)/, 'too many logins or new passwords are waiting to be hashed'],
   [/^etcdserver: too many learner/, 'it exceeds max-learners'],
   [/^(?:etcdserver: )?prefix quota exceeded/, 'it exceeds a prefix quota'],
   [/^the token is invalid: signature/, 'its token has the signature of another JWT key than that of auth-token'],

@@ -107,9 +107,9 @@ describe('concurrent logins with the same credentials', () => {
     expect(await outcomes(attempts)).toEqual(['ann', 'AUTHENTICATION_FAILED', 'AUTHENTICATION_FAILED']);
   });
 
-  it('each count as a failure, and do not avoid the delay of their address', async () => {
+  it('do not avoid the delay of their address', async () => {
     const { authenticator } = await setup();
-    await outcomes(Array.from({ length: 20 }, () => authenticator.authenticate('ann', 'wrong', 'a')));
+    await outcomes(Array.from({ length: 20 }, (_, i) => authenticator.authenticate('ann', `wrong ${i}`, 'a')));
     const attempts = ['b', 'a'].map((address) => authenticator.authenticate('ann', 'ann!', address));
     expect(await outcomes(attempts)).toEqual(['ann', 'TRY_LATER']);
   });
@@ -143,4 +143,72 @@ it.each([
   const error = await authenticator.authenticate(user as never, password as never, 'a').catch((each: unknown) => each);
   expect(await authenticator.authenticate('ann', 'ann!', 'a')).toMatchObject({ user: 'ann' });
   expect(error).toEqual(FAILED);
+});
+
+describe('a repeated wrong password', () => {
+  afterEach(() => void vi.restoreAllMocks());
+
+  async function setupLogins() {
+    const { authenticator, ...rest } = await setup();
+    const logIn = (user: string, password: string, address = 'a'): Promise<string> =>
+      authenticator.authenticate(user, password, address).then(
+        () => 'ok',
+        ({ code }) => code,
+      );
+    return { ...rest, logIn, verify: vi.spyOn(PlainPasswords.prototype, 'verify') };
+  }
+
+  it('is checked once and delays nobody, also from several clients at the same time', async () => {
+    const { logIn, verify } = await setupLogins();
+    for (let round = 0; round < 3; round++) {
+      const attempts = Array.from({ length: 300 }, (_, i) => logIn(i % 2 ? 'ann' : 'nobody', `old ${i % 3}`));
+      expect(new Set(await Promise.all(attempts))).toEqual(new Set(['AUTHENTICATION_FAILED']));
+    }
+    expect(verify).toHaveBeenCalledTimes(6);
+    expect([await logIn('ann', 'ann!'), await logIn('root', 'root!')]).toEqual(['ok', 'ok']);
+  });
+
+  it('works as soon as it is set, or its user is created', async () => {
+    const { state, logIn } = await setupLogins();
+    for (let i = 0; i < 100; i++) {
+      state.changePassword('ann', `0:other ${i}`);
+      for (const user of ['ann', 'bob']) expect(await logIn(user, 'next')).toBe('AUTHENTICATION_FAILED');
+    }
+    state.changePassword('ann', '0:next');
+    state.addUser('bob', { passwordHash: '0:next' });
+    expect([await logIn('ann', 'next'), await logIn('bob', 'next')]).toEqual(['ok', 'ok']);
+  });
+
+  it('takes the same work for every user, whichever of them has changed', async () => {
+    const { state, logIn, verify } = await setupLogins();
+    for (const change of [() => state.addRole('guest'), () => state.changePassword('ann', '0:new')]) {
+      change();
+      for (const user of ['ann', 'root', 'cert', 'nobody']) {
+        verify.mockClear();
+        for (let i = 0; i < 3; i++) await logIn(user, 'old');
+        expect(verify, user).toHaveBeenCalledTimes(1);
+      }
+    }
+  });
+
+  it('cannot be recognized from another address, or during a delay', async () => {
+    const { logIn, verify } = await setupLogins();
+    for (const address of ['a', 'b']) await logIn('ann', 'old', address);
+    expect(verify).toHaveBeenCalledTimes(2);
+    for (let i = 0; i < 20; i++) await logIn('ann', `guess ${i}`);
+    for (const password of ['old', 'unseen', 'ann!']) expect(await logIn('ann', password)).toBe('TRY_LATER');
+  });
+
+  it('does not let an attacker try a long list of earlier guesses on a new password', async () => {
+    const { state, logIn, verify, pass } = await setupLogins();
+    const guesses = Array.from({ length: 500 }, (_, i) => `guess ${i}`);
+    for (const guess of guesses) {
+      await logIn('ann', guess);
+      pass(60_000);
+    }
+    state.changePassword('ann', '0:new');
+    verify.mockClear();
+    for (const guess of guesses.toReversed()) await logIn('ann', guess);
+    expect(verify.mock.calls.length).toBeLessThan(guesses.length / 10);
+  });
 });

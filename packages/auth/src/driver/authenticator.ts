@@ -1,4 +1,5 @@
 import { type Clock, Deferred } from '@kontiki/std';
+import { WrongPasswords } from '../adapters/wrong-passwords.js';
 import type { AuthState } from '../auth-state.js';
 import { Backoff, type BackoffOptions } from '../backoff.js';
 import { AuthError } from '../errors.js';
@@ -36,12 +37,14 @@ const MAX_SHARED_LENGTH = 1024;
  * cannot lock a user out elsewhere. Attempts from one address are processed one at a time, so they do not delay others. Unknown
  * users, users without password and wrong passwords result in the same error after the same time.
  *
- * Concurrent attempts with the same user and password share one password check. Each is still delayed and counted by itself.
+ * Concurrent attempts with the same user and password share one password check. A wrong password that an address repeats
+ * for a user counts only once, and is not checked again until users or roles change.
  */
 export class Authenticator {
   readonly #options: AuthenticatorOptions;
   readonly #users: Backoff;
   readonly #addresses: Backoff;
+  readonly #wrong = new WrongPasswords();
   readonly #queues = new Map<string, Queue>();
   /** By user and password. An entry is removed when the first of its attempts ends, so no password is cached. */
   readonly #checks = new Map<string, SharedCheck>();
@@ -90,15 +93,24 @@ export class Authenticator {
     if (!state.enabled) throw new AuthError('NOT_ENABLED', 'authentication is not enabled');
     const pair = `${address} ${user}`;
     const nowMs = clock.monotonic();
+    // Repetitions wait too. Otherwise a delayed caller could test without limit which passwords its neighbours have sent.
     if (this.#users.waitMs(pair, nowMs) > 0 || this.#addresses.waitMs(address, nowMs) > 0) {
       throw new AuthError('TRY_LATER', `too many failed attempts from ${address}`);
     }
     const { revision } = state;
-    if (!(await this.#verify(password, state.find(user)?.passwordHash, check))) {
+    const hash = state.find(user)?.passwordHash;
+    // With the hash alone, a repetition that is suddenly slow would reveal that this user was created or changed.
+    const version = `${revision} ${hash}`;
+    const refusedAt = this.#wrong.find(pair, password);
+    if (refusedAt === version || !(await this.#verify(password, hash, check))) {
+      this.#wrong.add(pair, password, version);
+      if (refusedAt !== undefined)
+        throw new AuthError('AUTHENTICATION_FAILED', 'unknown user or wrong password, as before');
       this.#users.failed(pair, clock.monotonic());
       this.#addresses.failed(address, clock.monotonic());
       throw new AuthError('AUTHENTICATION_FAILED', 'unknown user or wrong password');
     }
+    this.#wrong.delete(pair, password);
     this.#users.succeeded(pair);
     return { user, revision };
   }
