@@ -1,5 +1,5 @@
-import { AuthState } from '@kontiki/auth';
-import { SimpleTokens } from '@kontiki/auth/node';
+import { AuthState, type Passwords } from '@kontiki/auth';
+import { BcryptPasswords, SimpleTokens } from '@kontiki/auth/node';
 import { PlainPasswords } from '@kontiki/auth/testing';
 import type { Condition } from '@kontiki/rules';
 import { ManualClock } from '@kontiki/std/testing';
@@ -8,9 +8,11 @@ import { ServerError } from '../errors.js';
 import { UserAuthentication } from './user-authentication.js';
 
 /** @param failures  of the first proposals */
-async function createUsers(failures: Condition[]): Promise<UserAuthentication> {
+async function createUsers(
+  failures: Condition[],
+  passwords: Passwords = new PlainPasswords(),
+): Promise<UserAuthentication> {
   const clock = new ManualClock();
-  const passwords = new PlainPasswords();
   const auth = new AuthState();
   const user = { name: 'ann', passwordHash: await passwords.hash('secret'), noPassword: false, roles: [] };
   auth.restore({ enabled: true, revision: 2, users: [user], roles: [] });
@@ -27,8 +29,9 @@ async function createUsers(failures: Condition[]): Promise<UserAuthentication> {
     propose: async ({ authenticate }) => {
       const failure = failures.shift();
       if (failure !== undefined) throw new ServerError(failure);
-      tokens.issue(authenticate!.name, authenticate!.simpleToken, ++applied.value);
-      return { token: `${authenticate!.simpleToken}.${applied.value}` } as never;
+      if (authenticate === undefined) return { header: undefined };
+      tokens.issue(authenticate.name, authenticate.simpleToken, ++applied.value);
+      return { token: `${authenticate.simpleToken}.${applied.value}` } as never;
     },
   });
 }
@@ -51,4 +54,14 @@ it('thousands of clients at one address can log in at once', async () => {
   const users = await createUsers([]);
   const logins = Array.from({ length: 2000 }, () => users.login({ name: 'ann', password: 'secret' }, '127.0.0.1'));
   expect(new Set((await Promise.all(logins)).map(({ token }) => token)).size).toBe(logins.length);
+});
+
+it('sets more passwords at once than the hasher queues, beside a login, and stops hashing when it is closed', async () => {
+  const users = await createUsers([], new BcryptPasswords({ cost: 4, maxWaiting: 20 }));
+  const request = { authUserChangePassword: { name: 'bob', password: 'new', hashedPassword: '' } };
+  const change = (): Promise<unknown>[] => Array.from({ length: 40 }, () => users.manage(request, undefined));
+  await Promise.all([...change(), users.login({ name: 'ann', password: 'secret' }, '127.0.0.1')]);
+  const late = Promise.allSettled(change());
+  await users.close();
+  expect((await late).at(-1)).toMatchObject({ reason: { condition: 'Stopped' } });
 });

@@ -3,12 +3,15 @@ import { type JwtTokens, PASSWORD_BYTES_MAX, SimpleTokens } from '@kontiki/auth/
 import type { rpc } from '@kontiki/proto';
 import { RaftError } from '@kontiki/raft';
 import type { Reply, Request } from '@kontiki/rules';
-import type { Clock } from '@kontiki/std';
+import { type Clock, Semaphore } from '@kontiki/std';
 import { filesLostError, ServerError } from '../errors.js';
 import type { Origin } from './propose.js';
 
 /** Per address. All clients behind a proxy or NAT log in at once after a restart. */
 const MAX_WAITING_LOGINS = 10_000;
+/** New passwords reach the hasher a few at a time. Many would fill its short queue, which logins need too. */
+const MAX_RUNNING_HASHES = 4;
+const MAX_PENDING_HASHES = 10_000;
 
 export interface UserAuthenticationOptions {
   /** Must not reject. Default: no. */
@@ -48,6 +51,9 @@ interface ManagingOrigin extends Origin {
 export class UserAuthentication {
   readonly #options: UserAuthenticationOptions;
   readonly #authenticator: Authenticator;
+  readonly #hashing = new Semaphore(MAX_RUNNING_HASHES);
+  #pendingHashes = 0;
+  #isClosed = false;
 
   constructor(options: UserAuthenticationOptions) {
     this.#options = options;
@@ -148,6 +154,7 @@ export class UserAuthentication {
   }
 
   close(): Promise<void> {
+    this.#isClosed = true;
     return this.#options.passwords.close();
   }
 
@@ -201,9 +208,23 @@ export class UserAuthentication {
     origin: ManagingOrigin | undefined,
   ): Promise<R> {
     if (Buffer.byteLength(request.password) > PASSWORD_BYTES_MAX) throw new ServerError('PasswordTooLong');
-    const hash = await this.#options.passwords.hash(request.password);
+    const hash = await this.#hashInTurn(request.password, origin);
     // Hashes wait in a queue, so the caller's token may have been revoked meanwhile.
     origin?.reauthorize?.();
     return { ...request, password: '', hashedPassword: btoa(hash) };
+  }
+
+  async #hashInTurn(password: string, origin: Origin | undefined): Promise<string> {
+    if (this.#pendingHashes >= MAX_PENDING_HASHES) throw new ServerError('RequestTooManyRequests');
+    this.#pendingHashes++;
+    try {
+      return await this.#hashing.run(() => {
+        if (this.#isClosed) throw new ServerError('Stopped');
+        if (origin?.cancelled === true) throw new ServerError('Canceled');
+        return this.#options.passwords.hash(password);
+      });
+    } finally {
+      this.#pendingHashes--;
+    }
   }
 }

@@ -14,7 +14,7 @@ const CAUSES: readonly (readonly [error: RegExp, cause: string])[] = [
   [/^etcdserver: too many requests/, 'the member is overloaded, or a rate limit is reached'],
   [REPEATED_PASSWORD, 'the client repeats a wrong user name or password'],
   [/^too many failed attempts/, 'logins from its address are throttled after many different wrong passwords'],
-  [/^too many pending (?:attempts|password checks)/, 'too many logins or new passwords are waiting to be hashed'],
+  [/^too many pending (?:attempts|password checks)/, 'too many logins are waiting for a password check'],
   [/^etcdserver: too many learner/, 'it exceeds max-learners'],
   [/^(?:etcdserver: )?prefix quota exceeded/, 'it exceeds a prefix quota'],
   [/^the token is invalid: signature/, 'its token has the signature of another JWT key than that of auth-token'],
