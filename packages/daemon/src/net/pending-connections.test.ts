@@ -31,6 +31,20 @@ function setUp() {
 const closedCount = (sockets: readonly FakeSocket[]): number => sockets.filter(({ destroyed }) => destroyed).length;
 
 describe('pending connections', () => {
+  it('of one address are kept while some of them complete a request, but not while they only close', async () => {
+    const { clock, pending, connect } = setUp();
+    const [served, gone, ...others] = connect('10.0.0.1', 8);
+    await clock.advance(20);
+    pending.remove(served as unknown as Socket);
+    connect('10.0.0.1');
+    expect(closedCount(others)).toBe(0);
+    await clock.advance(20);
+    gone!.destroy();
+    pending.remove(gone as unknown as Socket);
+    connect('10.0.0.1');
+    expect(closedCount(others)).toBe(5);
+  });
+
   it('have the full timeout while there are few', async () => {
     const { clock, pending, connect } = setUp();
     const few = connect('10.0.0.1', 3);

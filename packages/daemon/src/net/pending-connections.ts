@@ -7,7 +7,10 @@ import { MaxCountIndex } from './max-count-index.js';
 export interface PendingConnectionLimits {
   /** From accepting the connection to its first request or HTTP/2 SETTINGS frame, including a TLS handshake. */
   readonly firstRequestTimeoutMs: number;
-  /** Beyond this, the oldest connections of the same address that are at least `minPendingMs` old are closed. */
+  /**
+   * Beyond this, the oldest connections of the same address that are at least `minPendingMs` old are closed, unless
+   * another one has sent its first request within that time: then they are waiting for the server.
+   */
   readonly maxPendingPerAddress: number;
   /** Long enough for real clients to send their first bytes, even if many reconnect at once after a restart. */
   readonly minPendingMs: number;
@@ -38,6 +41,8 @@ export class PendingConnections {
   /** Oldest first, as the sets of `#byAddress`. */
   readonly #all = new Map<Socket, PendingConnection>();
   readonly #byAddress = new Map<string, Set<Socket>>();
+  /** When a connection of each set of `#byAddress` last sent its first request. */
+  readonly #servedMs = new WeakMap<ReadonlySet<Socket>, number>();
   readonly #countByAddress = new MaxCountIndex();
 
   constructor(limits: PendingConnectionLimits, clock: Clock) {
@@ -75,6 +80,7 @@ export class PendingConnections {
     this.#all.delete(socket);
     const sameAddress = this.#byAddress.get(pending.address);
     sameAddress?.delete(socket);
+    if (sameAddress !== undefined && !socket.destroyed) this.#servedMs.set(sameAddress, this.#clock.monotonic());
     this.#countByAddress.decrement(pending.address);
     if (sameAddress?.size === 0) this.#byAddress.delete(pending.address);
   }
@@ -85,6 +91,7 @@ export class PendingConnections {
 
   /** Closes the oldest sockets beyond `max`, but none accepted after `latestMs`. */
   #closeExcess(sockets: ReadonlySet<Socket>, max: number, latestMs: number): number {
+    if ((this.#servedMs.get(sockets) ?? latestMs) > latestMs) return 0;
     let closed = 0;
     for (; sockets.size > max; closed++) {
       const [oldest] = sockets;
@@ -96,7 +103,7 @@ export class PendingConnections {
 
   #closeOldest(sockets: ReadonlySet<Socket>): void {
     const [oldest] = sockets;
-    this.remove(oldest!);
     oldest!.destroy();
+    this.remove(oldest!);
   }
 }
