@@ -9,5 +9,6 @@ export {
   type ProtocolHandlers,
 } from './connection-mux.js';
 export { ConnectionQueue } from './connection-queue.js';
+export { IdleConnections } from './idle-connections.js';
 export { OPERATOR_SETTING } from './operator-setting.js';
 export { type StallTimer, startStallTimer } from './stall-timer.js';
