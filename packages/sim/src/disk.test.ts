@@ -444,3 +444,20 @@ describe('a durable write', () => {
     expect(found).toEqual(['safe']);
   });
 });
+
+describe('a call that runs at a power cut', () => {
+  it('has no effect if its hook has cut the power', async () => {
+    const { disk, machine } = await withFile();
+    machine.disk.before = () => machine.powerCut();
+    void disk.remove('/d/a');
+    expect(machine.disk.paths()).toEqual(['/d/a']);
+  });
+
+  it('syncs nothing if its process has survived', async () => {
+    const { disk, file, machine, after } = await withFile();
+    const running = [file.datasync(), disk.syncDirectory('/d')];
+    machine.disk.powerCut();
+    const results = await after(Promise.allSettled([...running, file.datasync()]));
+    expect(results).toMatchObject(Array(3).fill({ reason: { code: 'EIO' } }));
+  });
+});

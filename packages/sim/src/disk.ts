@@ -59,6 +59,7 @@ export class SimDisk {
   /** While the disk is frozen: what ends the calls that hang. */
   #hanging: (() => void)[] | undefined;
   #syncFailures = 0;
+  #powerCuts = 0;
   #intercept: { remainingCalls: number; readonly action: () => void } | undefined;
 
   constructor(random: Random) {
@@ -112,8 +113,9 @@ export class SimDisk {
     return used;
   }
 
-  /** Applies a power cut. The process that uses the disk must have ended. */
+  /** Applies a power cut. The process that uses the disk must have ended: otherwise its syncs fail with EIO. */
   powerCut(): void {
+    this.#powerCuts++;
     this.#tree = this.#tree.afterPowerCut(this.#random, 'any', true);
   }
 
@@ -167,10 +169,12 @@ export class SimDisk {
 
   #handle(life: ProcessLifetime, path: string, file: MemoryFile, mode: 'read' | 'write' | 'create' | 'durable'): File {
     let open = true;
+    const powerCuts = this.#powerCuts;
     const checkOpen = (operation: DiskOperation, writes: boolean): void => {
       if (!open || (writes && mode === 'read')) throw systemError('EBADF', operation, path);
     };
     const startSync: MemoryFile['startSync'] = (range) => {
+      if (powerCuts !== this.#powerCuts) throw systemError('EIO', 'datasync', path);
       if (this.#syncFailures === 0) return file.startSync(range);
       this.#syncFailures--;
       file.discardChanges(range);
@@ -232,7 +236,8 @@ export class SimDisk {
     }
     if (!life.alive) return false;
     this.before(operation, path);
-    return true;
+    // The hook may have cut the power.
+    return life.alive;
   }
 
   #call<T>(life: ProcessLifetime, operation: DiskOperation, path: string, act: () => T): Promise<T> {
@@ -258,7 +263,9 @@ export class SimDisk {
       try {
         if (!this.#begin(life, operation, path)) return;
         const makeDurable = start();
+        const powerCuts = this.#powerCuts;
         finish = () => {
+          if (powerCuts !== this.#powerCuts) return reject(systemError('EIO', operation, path));
           makeDurable();
           resolve();
         };

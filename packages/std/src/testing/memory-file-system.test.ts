@@ -1,5 +1,5 @@
 import { describe, expect, expectTypeOf, it } from 'vitest';
-import type { FileSystem } from '../file-system.js';
+import type { File, FileSystem } from '../file-system.js';
 import { SeededRandom } from '../random.js';
 import { failNth, flipBit } from './corrupt.js';
 import { MemoryFileSystem } from './memory-file-system.js';
@@ -144,5 +144,27 @@ describe('MemoryFileSystem', () => {
     flipBit(disk, '/d/a', 9);
     expect(disk.contents('/d/a')).toEqual(bytes('scfe'));
     expect(disk.powerCut(new SeededRandom(1)).contents('/d/a')).toEqual(bytes('scfe'));
+  });
+});
+
+describe.each(['powerCut', 'restart'] as const)('an operation that runs at a %s', (end) => {
+  const OPERATIONS: Record<string, (disk: FileSystem, file: File) => Promise<unknown>> = {
+    datasync: (_, file) => file.datasync(),
+    write: (_, file) => file.write([bytes('late')], 0),
+    truncate: (_, file) => file.truncate(0),
+    read: (_, file) => file.read(new Uint8Array(1), 0),
+    close: (_, file) => file.close(),
+    syncDirectory: (disk) => disk.syncDirectory('/d'),
+    rename: (disk) => disk.rename('/d/a', '/d/b'),
+    remove: (disk) => disk.remove('/d/a'),
+    open: (disk) => disk.open('/d/b', 'create'),
+  };
+
+  it.each(Object.keys(OPERATIONS))('fails without an effect: %s', async (name) => {
+    const disk = await withFile('/d/a');
+    const running = OPERATIONS[name]!(disk, await disk.open('/d/a', 'write'));
+    const after = disk[end](new SeededRandom(1));
+    await expect(running).rejects.toMatchObject({ code: 'EIO' });
+    expect([after.paths(), after.contents('/d/a')]).toEqual([['/d/a'], bytes('safe')]);
   });
 });

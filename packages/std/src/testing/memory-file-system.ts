@@ -70,75 +70,70 @@ export class MemoryFileSystem implements FileSystem {
     return [...this.#tree.files()].map(([path]) => path);
   }
 
-  async open(path: string, mode: 'read' | 'write' | 'create'): Promise<File> {
-    await this.#begin('open', path);
-    return this.#handle(
-      path,
-      mode === 'create' ? this.#tree.create(path) : this.#tree.file(path, 'open'),
-      mode !== 'read',
+  open(path: string, mode: 'read' | 'write' | 'create'): Promise<File> {
+    return this.#run('open', path, () =>
+      this.#handle(path, mode === 'create' ? this.#tree.create(path) : this.#tree.file(path, 'open'), mode !== 'read'),
     );
   }
 
-  async list(directory: string): Promise<readonly string[]> {
-    await this.#begin('list', directory);
-    return this.#tree.list(directory);
+  list(directory: string): Promise<readonly string[]> {
+    return this.#run('list', directory, () => this.#tree.list(directory));
   }
 
-  async makeDirectory(directory: string): Promise<void> {
-    await this.#begin('makeDirectory', directory);
-    this.#tree.makeDirectories(directory);
+  makeDirectory(directory: string): Promise<void> {
+    return this.#run('makeDirectory', directory, () => this.#tree.makeDirectories(directory));
   }
 
-  async rename(from: string, to: string): Promise<void> {
-    await this.#begin('rename', from);
-    this.#tree.rename(from, to);
+  rename(from: string, to: string): Promise<void> {
+    return this.#run('rename', from, () => this.#tree.rename(from, to));
   }
 
-  async remove(path: string): Promise<void> {
-    await this.#begin('remove', path);
-    this.#tree.remove(path);
+  remove(path: string): Promise<void> {
+    return this.#run('remove', path, () => this.#tree.remove(path));
   }
 
-  async exists(path: string): Promise<boolean> {
-    await this.#begin('exists', path);
-    return this.#tree.find(path) !== undefined;
+  exists(path: string): Promise<boolean> {
+    return this.#run('exists', path, () => this.#tree.find(path) !== undefined);
   }
 
-  async syncDirectory(directory: string): Promise<void> {
-    await this.#begin('syncDirectory', directory);
-    this.#tree.startSync(directory)();
+  syncDirectory(directory: string): Promise<void> {
+    return this.#run('syncDirectory', directory, () => this.#tree.startSync(directory)());
   }
 
-  async availableBytes(directory: string): Promise<number> {
-    await this.#begin('availableBytes', directory);
-    return this.#freeBytes();
+  availableBytes(directory: string): Promise<number> {
+    return this.#run('availableBytes', directory, () => this.#freeBytes());
   }
 
-  async times(path: string): Promise<FileTimes> {
-    await this.#begin('times', path);
-    return this.#tree.file(path, 'times').times;
+  times(path: string): Promise<FileTimes> {
+    return this.#run('times', path, () => this.#tree.file(path, 'times').times);
   }
 
-  async lock(directory: string): Promise<DirectoryLock> {
-    await this.#begin('lock', directory);
-    this.#tree.directory(directory, 'lock');
-    const existing = this.#locks.get(directory);
-    if (existing !== undefined) throw new DirectoryLockedError(directory, 'this process', true, existing);
-    const lock: DirectoryLock = {
-      release: async () => {
-        this.#locks.delete(directory);
-      },
-    };
-    this.#locks.set(directory, lock);
-    return lock;
+  lock(directory: string): Promise<DirectoryLock> {
+    return this.#run('lock', directory, () => {
+      this.#tree.directory(directory, 'lock');
+      const existing = this.#locks.get(directory);
+      if (existing !== undefined) throw new DirectoryLockedError(directory, 'this process', true, existing);
+      const lock: DirectoryLock = {
+        release: async () => {
+          this.#locks.delete(directory);
+        },
+      };
+      this.#locks.set(directory, lock);
+      return lock;
+    });
+  }
+
+  /** The power can be cut at any `await`, so it is checked again in the same step as the effect. */
+  async #run<T>(kind: Operation['kind'], path: string, effect: () => T): Promise<T> {
+    await this.#begin(kind, path);
+    this.#requirePower(kind, path);
+    return effect();
   }
 
   async #begin(kind: Operation['kind'], path: string): Promise<void> {
     this.#requirePower(kind, path);
     const waits = this.before({ kind, path, number: ++this.#operations });
     if (waits !== undefined) await waits;
-    // The hook may have cut the power.
-    this.#requirePower(kind, path);
   }
 
   #requirePower(kind: string, path: string): void {
@@ -170,10 +165,12 @@ export class MemoryFileSystem implements FileSystem {
       path,
       size: async () => {
         await begin('size', false);
+        this.#requirePower('size', path);
         return file.size;
       },
       read: async (buffer, position) => {
         await begin('read', false);
+        this.#requirePower('read', path);
         return file.read(buffer, position);
       },
       readNow: (buffer, position) => {
@@ -189,6 +186,7 @@ export class MemoryFileSystem implements FileSystem {
           if (open && writable && !this.#off) writePrefix(file, chunks, position, length >> 1);
           throw error;
         }
+        this.#requirePower('write', path);
         const growth = Math.max(0, position + length - file.size);
         const missing = Math.max(0, growth - this.#freeBytes());
         writePrefix(file, chunks, position, Math.max(0, length - missing));
@@ -196,6 +194,7 @@ export class MemoryFileSystem implements FileSystem {
       },
       truncate: async (length) => {
         await begin('truncate', true);
+        this.#requirePower('truncate', path);
         file.truncate(length);
       },
       datasync: async () => {
@@ -205,12 +204,14 @@ export class MemoryFileSystem implements FileSystem {
           if (!this.#off) file.discardChanges();
           throw error;
         }
+        this.#requirePower('datasync', path);
         file.startSync()();
       },
       close: async () => {
         if (!open) throw systemError('EBADF', 'close', path);
         open = false;
         await this.#begin('close', path);
+        this.#requirePower('close', path);
       },
     };
   }
