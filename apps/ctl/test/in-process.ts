@@ -8,6 +8,8 @@ export interface RunOptions extends Partial<Pick<Host, 'name' | 'env' | 'execute
   readonly stdin?: string;
   /** Called after each write, with the standard output so far. */
   readonly onStdout?: (text: string) => void;
+  /** Called with each text that is written to standard error. */
+  readonly onStderr?: (text: string) => void;
 }
 
 export interface Ran {
@@ -18,13 +20,14 @@ export interface Ran {
 
 /** Runs a command line in this process. */
 export async function runInProcess(words: readonly string[], options: RunOptions = {}): Promise<Ran> {
-  const { columns, stdin = '', onStdout, ...host } = options;
+  const { columns, stdin = '', onStdout, onStderr, ...host } = options;
   const texts = { stdout: '', stderr: '' };
   const output = (name: keyof typeof texts): Output => ({
     isTerminal: columns !== undefined,
     columns,
     write: (text) => {
       texts[name] += text;
+      if (name === 'stderr') onStderr?.(text);
       onStdout?.(texts.stdout);
     },
     writeBytes: (bytes) => {

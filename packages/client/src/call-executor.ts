@@ -25,6 +25,7 @@ import { codeOf } from './error-table.js';
 import { EtcdError, isEtcdError } from './errors.js';
 import { History } from './history.js';
 import { createProbe, PROBE } from './history-probe.js';
+import { HungEndpoints } from './hung-endpoints.js';
 import type { CallEnd, Observer } from './observer.js';
 import type { OpenStream } from './open-stream.js';
 import { type Backoff, decideRetry, type Failure, outcomeOf, waitMs } from './policy/retry.js';
@@ -119,12 +120,13 @@ export class CallExecutor {
     this.options = options;
     this.history = new History(options.clock);
     this.#endpoints = endpointPool;
-    this.#picker = new EndpointPicker(endpointPool, options.clock);
     this.#clusters = new ClusterCheck(endpointPool, (method, message, timeout, only) =>
       this.unary(method, message, { timeout }, only),
     );
     this.#token = credentials && new Token(credentials, options.clock, (message) => this.unary(AUTHENTICATE, message));
     this.#metadata = new CallMetadata(options.metadata, options.requireLeader);
+    const hung = new HungEndpoints(endpointPool, this.#metadata, this.history, options.clock);
+    this.#picker = new EndpointPicker(endpointPool, options.clock, hung);
     this.#tokenCheck = this.#token && new TokenCheck(this.#token, this.#metadata, this);
     this.responses = new ResponseCheck(this.history, options.isMonotonic, (limits) =>
       createProbe((message) => this.unary(PROBE, message, limits)),
@@ -167,6 +169,7 @@ export class CallExecutor {
     return {
       stream,
       unanswered: () => this.#tokenCheck?.unanswered(target.transport, token) ?? false,
+      hung: () => this.#picker.hung.add(target),
       succeeded: (message) => {
         this.#endpoints.succeeded(target);
         return this.#clusters.received(target.endpoint, message);
@@ -291,6 +294,7 @@ export class CallExecutor {
       if (this.#closed) throw closed();
       const wasSilent = clock.monotonic() - nowMs >= Math.min(SILENCE_MS, attemptTimeoutMs / 2);
       if (wasSilent && !failure.notProcessed) this.#tokenCheck?.unanswered(target.transport, token);
+      if (wasSilent && only === undefined && outcomeOf(failure) === 'lost') this.#picker.hung.add(target);
       if (signal?.aborted) throw canceled(signal, { endpoint: target.endpoint, attempts });
       leftMs = timeoutMs - (clock.monotonic() - startedMs);
       if (leftMs < 1) failure = atDeadline(failure);

@@ -1,6 +1,8 @@
+import { deepStrictEqual } from 'node:assert';
 import { rpc } from '@kontiki/proto';
 import { describe, expect, it } from 'vitest';
-import { createClient } from './client.js';
+import { interceptUnary } from '../test/support/delayed-calls.js';
+import { Client, createClient } from './index.js';
 import { memoryEtcd } from './testing/index.js';
 
 const { methods } = rpc.KVDefinition;
@@ -44,4 +46,44 @@ describe('encoded messages', () => {
     await client.put('a', '1');
     expect(tokens).toEqual(['from before']);
   });
+});
+
+describe('endpoints', () => {
+  it('are local only without any argument', () => {
+    expect(createClient().endpoints).toEqual(['http://127.0.0.1:2379']);
+    for (const options of [undefined, {}, ...[undefined, '', [], ',', 'a,'].map((endpoints) => ({ endpoints }))]) {
+      expect(() => createClient(options as never)).toThrow(expect.objectContaining({ code: 'INVALID_ARGUMENT' }));
+    }
+  });
+
+  it('may be separated by commas', () => {
+    const { endpoints } = createClient({ endpoints: 'a:1, b,unix:/c,d,https://e:2' });
+    expect(endpoints).toEqual(['http://a:1', 'http://b:2379', 'unix:/c,d', 'https://e:2']);
+  });
+});
+
+it('the class of a client is exported', () => {
+  expect(createClient({ endpoints: 'memory' })).toBeInstanceOf(Client);
+});
+
+it('results with ids have a JSON form, and stay plain data', async () => {
+  const alarms = rpc.AlarmResponse.encode(
+    rpc.AlarmResponse.create({ alarms: [{ memberID: 255n, alarm: 1 }] }),
+  ).finish();
+  const transport = interceptUnary(memoryEtcd().connect, async (path, send) =>
+    path.endsWith('Alarm') ? alarms : send(),
+  );
+  await using client = createClient({ endpoints: 'memory', transport });
+  const { cluster, maintenance, leases } = client;
+  const lease = await client.lease({ ttl: '1m' });
+  const results = await Promise.all([cluster.members(), maintenance.status(), maintenance.alarms(), leases.list()]);
+  deepStrictEqual(results, structuredClone(results));
+  const [member, id] = [results[1].id.toString(16), lease.id.toString(16)];
+  expect(JSON.parse(JSON.stringify([...results, lease]))).toMatchObject([
+    [{ id: member }],
+    { id: member, leader: member },
+    [{ member: 'ff' }],
+    [id],
+    { id },
+  ]);
 });

@@ -25,7 +25,7 @@ import { CallExecutor, REQUEST_OPTIONS, type RequestOptions } from './call-execu
 import { callListener } from './call-listener.js';
 import type { ConnectionEvent, ConnectionStatus } from './connection-events.js';
 import { DURATION, type Duration, toMs } from './duration.js';
-import { type Endpoint, endpointOf } from './endpoint.js';
+import { type Endpoint, endpointOf, splitEndpoints } from './endpoint.js';
 import { EndpointPool } from './endpoint-pool.js';
 import { isRepairable } from './error-table.js';
 import { EtcdError } from './errors.js';
@@ -34,7 +34,7 @@ import type { Connection } from './kv/connection.js';
 import { Namespace } from './kv/namespace.js';
 import { Leases } from './lease/leases.js';
 import { LeaseStream } from './lease/stream.js';
-import { CLIENT_OPTIONS, type ClientOptions, KEEPALIVE_OPTIONS, RETRY_OPTIONS } from './options.js';
+import { CLIENT_OPTIONS, type ClientOptions, KEEPALIVE_OPTIONS, optionsOrLocal, RETRY_OPTIONS } from './options.js';
 import { Outage } from './outage.js';
 import { CREDENTIALS } from './token.js';
 import type { MessageStream, Transport } from './transport.js';
@@ -51,7 +51,7 @@ export interface CompactOptions extends RequestOptions {
 const METHOD = { path: required(NAME), isRepeatable: required(FLAG) };
 const MESSAGE: Kind = { description: 'a Uint8Array', accepts: isBytes };
 
-/** Client of an etcd cluster. */
+/** Client of an etcd cluster, made by {@link createClient}. The class also serves as a token for dependency injection. */
 export class Client extends Namespace implements AsyncClosable {
   /** Users, roles and permissions. */
   readonly auth: Auth;
@@ -76,7 +76,7 @@ export class Client extends Namespace implements AsyncClosable {
     const { clock = refClock, random = systemRandom, retry = {}, tls, autoSync } = options;
     const toEndpoint = (url: string): Endpoint => endpointOf(url, tls !== undefined);
     const toUrls = (urls: readonly string[]): string[] => [...new Set(urls.map((url) => toEndpoint(url).url))];
-    const urls = toUrls([options.endpoints].flat());
+    const urls = toUrls(splitEndpoints(options.endpoints));
     const grpc = {
       tls: tls && checkedTls(tls),
       keepalive: {
@@ -212,6 +212,8 @@ export class Client extends Namespace implements AsyncClosable {
   }
 }
 
+/** Creates a client of `http://127.0.0.1:2379`. It connects with the first call. */
+export function createClient(): Client;
 /**
  * Creates a client. It connects with the first call.
  *
@@ -219,6 +221,7 @@ export class Client extends Namespace implements AsyncClosable {
  * await using client = createClient({ endpoints: 'http://127.0.0.1:2379' });
  * @throws EtcdError `INVALID_ARGUMENT`
  */
-export function createClient(options: ClientOptions): Client {
-  return new Client(options);
+export function createClient(options: ClientOptions): Client;
+export function createClient(...given: [] | [ClientOptions]): Client {
+  return new Client(optionsOrLocal(given));
 }

@@ -15,7 +15,10 @@ export interface RetryOptions {
 
 /** Options of the clients for Node and for browsers. */
 export interface CommonOptions {
-  /** `https://host:2379`, `http://host:2379`, `host:2379` or `unix:path`, preferably of all members. */
+  /**
+   * `https://host:2379`, `http://host:2379`, `host:2379` or `unix:path`. Preferably those of all members, in an array or
+   * separated by commas.
+   */
   readonly endpoints: string | readonly string[];
   readonly auth?: Credentials | undefined;
   /** Time limit of a call with all its attempts. Streams have none. Default 5 s. */

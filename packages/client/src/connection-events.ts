@@ -47,6 +47,10 @@ export class ConnectionEvents {
     return () => void this.#observers.delete(observer);
   }
 
+  isDisconnected(target: object): boolean {
+    return this.#isConnected.get(target) === false;
+  }
+
   succeeded(target: { readonly endpoint: string }): void {
     if (this.#isConnected.get(target) === true) return;
     this.#isConnected.set(target, true);

@@ -1,6 +1,7 @@
 import type { Clock } from '@kontiki/std';
 import { toFailure } from './call-errors.js';
 import type { EndpointPool, PooledEndpoint } from './endpoint-pool.js';
+import type { HungEndpoints } from './hung-endpoints.js';
 import type { MessageStream } from './transport.js';
 
 /** The endpoint for one attempt of a call. */
@@ -21,12 +22,14 @@ const MAX_WAIT_MS = 3_600_000;
  */
 export class EndpointPicker {
   readonly #pool: EndpointPool;
+  readonly hung: HungEndpoints;
   readonly #clock: Clock;
   /** The outcomes of the handshakes that transports have returned. */
   readonly #outcomes: WeakMap<Promise<void>, Promise<Picked>> = new WeakMap();
   readonly #slow: WeakSet<PooledEndpoint> = new WeakSet();
 
-  constructor(pool: EndpointPool, clock: Clock) {
+  constructor(pool: EndpointPool, clock: Clock, hung: HungEndpoints) {
+    this.hung = hung;
     this.#pool = pool;
     this.#clock = clock;
   }
@@ -43,6 +46,7 @@ export class EndpointPicker {
     deadlineMs: number = nowMs + MAX_WAIT_MS,
   ): Picked | Promise<Picked> {
     if (only !== undefined) return { target: this.#pool.at(only) };
+    this.hung.probe();
     const target = this.#pool.next(nowMs);
     if (this.#pool.size === 1 || this.#handshake(target) === undefined) return { target };
     return this.#findConnected(target, deadlineMs, signal);

@@ -18,6 +18,7 @@ export class EndpointPool {
   readonly #connect: (endpoint: string) => Transport;
   readonly #endpoints: Map<string, PooledEndpoint> = new Map();
   readonly #balancer: EndpointBalancer<PooledEndpoint> = new EndpointBalancer();
+  readonly #hung: Set<PooledEndpoint> = new Set();
 
   constructor(endpoints: readonly string[], connect: (endpoint: string) => Transport) {
     this.#connect = connect;
@@ -33,25 +34,38 @@ export class EndpointPool {
     return this.#balancer.all.map(({ endpoint }) => endpoint);
   }
 
+  /** Endpoints of the rotation that have left a request unanswered, and have answered none since. */
+  get hung(): ReadonlySet<PooledEndpoint> {
+    return this.#hung;
+  }
+
   /** Replaces the rotation, and closes connections to other endpoints. */
   replace(endpoints: readonly string[]): void {
     this.#balancer.replace(endpoints.map((endpoint) => this.at(endpoint)));
     this.events.setTargets(this.#balancer.all);
-    for (const [endpoint, { transport }] of this.#endpoints) {
+    for (const [endpoint, target] of this.#endpoints) {
       if (endpoints.includes(endpoint)) continue;
       this.#endpoints.delete(endpoint);
-      void transport.close();
+      this.#hung.delete(target);
+      void target.transport.close();
     }
   }
 
   /** The endpoint for the next call. */
   next(nowMs: number): PooledEndpoint {
-    return this.#balancer.pick(nowMs);
+    return this.#avoidsHung() ? this.#balancer.pickExcept(nowMs, this.#hung)! : this.#balancer.pick(nowMs);
   }
 
   /** Like {@link next}. @returns `undefined` if all are excluded */
   nextExcept(nowMs: number, excluded: Pick<ReadonlySet<PooledEndpoint>, 'has'>): PooledEndpoint | undefined {
-    return this.#balancer.pickExcept(nowMs, excluded);
+    if (!this.#avoidsHung()) return this.#balancer.pickExcept(nowMs, excluded);
+    return this.#balancer.pickExcept(nowMs, { has: (target) => excluded.has(target) || this.#hung.has(target) });
+  }
+
+  /** An endpoint that refuses requests, as during an election, is still better than one that hangs. */
+  #avoidsHung(): boolean {
+    if (this.#hung.size === 0) return false;
+    return this.#balancer.all.some((target) => !this.#hung.has(target) && !this.events.isDisconnected(target));
   }
 
   /** A specific endpoint, which need not be in the rotation. */
@@ -69,7 +83,17 @@ export class EndpointPool {
     this.#balancer.failed(target, nowMs);
   }
 
+  /** Uses the endpoint only if no other one is left, until it answers. */
+  markHung(target: PooledEndpoint): void {
+    if (this.size > 1 && this.#balancer.all.includes(target)) this.#hung.add(target);
+  }
+
+  markAnswering(target: PooledEndpoint): void {
+    this.#hung.delete(target);
+  }
+
   succeeded(target: PooledEndpoint): void {
+    this.markAnswering(target);
     target.isReached = true;
     this.#balancer.succeeded(target);
     this.events.succeeded(target);

@@ -9,6 +9,14 @@ export interface Endpoint {
   readonly isTls: boolean;
 }
 
+/** Splits comma-separated lists. The path of a socket may contain commas, so it ends only before another scheme. */
+export function splitEndpoints(endpoints: string | readonly string[]): readonly string[] {
+  return [endpoints]
+    .flat()
+    .flatMap((list) => list.split(/\s*,\s*(?=unixs?:|https?:\/\/)/))
+    .flatMap((list) => (/^unixs?:/.test(list) ? [list] : list.split(/\s*,\s*/)));
+}
+
 /**
  * Parses `https://host:port`, `http://host:port`, `host:port`, `unix:path` or `unix://path`, and the last two with
  * `unixs` for TLS. The default port is 2379.

@@ -1,4 +1,4 @@
-/** Error codes, explained in the README. */
+/** Error codes, explained in `docs/errors.md`. */
 export type EtcdErrorCode =
   | 'ALREADY_EXISTS'
   | 'AUTH_NOT_ENABLED'

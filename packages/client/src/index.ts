@@ -15,7 +15,7 @@ export type { SnapshotOptions } from './admin/snapshot.js';
 export type { RequestOptions } from './call-executor.js';
 export type { Metadata } from './call-metadata.js';
 /** The client. */
-export { type Client, type CompactOptions, createClient } from './client.js';
+export { Client, type CompactOptions, createClient } from './client.js';
 export type { ConnectionEvent, ConnectionStatus } from './connection-events.js';
 export { type As, type Created, type Named, Replica, type Term, type Updated } from './deprecated.js';
 export type { Duration } from './duration.js';

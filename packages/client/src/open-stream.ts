@@ -15,4 +15,6 @@ export interface OpenStream {
   failed(error: unknown): Promise<StreamEnd>;
   /** To be called while the first response is overdue. @returns whether a new stream would have another token */
   unanswered(): boolean;
+  /** To be called when any response is overdue: other requests avoid the endpoint until it answers. */
+  hung(): void;
 }

@@ -61,6 +61,13 @@ export interface ClientOptions extends CommonOptions {
   readonly random?: Random | undefined;
 }
 
+/** Only a call without arguments selects the local server. An `undefined` is usually a missing variable. */
+export function optionsOrLocal<Options>(
+  given: readonly [] | readonly [Options],
+): Options | { readonly endpoints: string } {
+  return given.length === 0 ? { endpoints: 'http://127.0.0.1:2379' } : given[0];
+}
+
 const ENDPOINTS: Kind = {
   description: "text such as 'http://127.0.0.1:2379', or an array with at least one",
   accepts: (value) => NAME.accepts(value) || (Array.isArray(value) && value.length > 0 && listOf(NAME).accepts(value)),

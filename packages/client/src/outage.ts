@@ -14,6 +14,7 @@ const REMEDIES: { readonly [Code in EtcdErrorCode]?: string } = {
   UNAUTHENTICATED: 'Check that the user exists, and that auth.password is a function that returns the current password',
   PERMISSION_DENIED: 'Grant the user a role with that permission',
   INVALID_VALUE: 'Correct or delete that key',
+  LEASE_LOST: 'Use a ttl that is longer than the event loop is blocked, and do not delete the key',
 };
 
 /** The consecutive failures of one background task: when to try again, and when to warn. */

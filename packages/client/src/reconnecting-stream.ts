@@ -63,12 +63,19 @@ export class ReconnectingStream {
     const open = this.#open;
     if (open === undefined) return;
     this.#silence ??= this.#calls.options.clock.every(SILENCE_MS, () => {
+      open.hung();
       if (open.unanswered()) this.reopen();
     });
     open.stream.send(message);
   }
 
-  /** Closes the current stream, because its server hangs, and opens a new one. */
+  /** Like {@link reopen}, and avoids the endpoint until it answers again. */
+  leaveHungEndpoint(): void {
+    this.#open?.hung();
+    this.reopen();
+  }
+
+  /** Closes the current stream, and opens a new one. */
   reopen(): void {
     this.#open?.stream.cancel();
   }

@@ -3,7 +3,7 @@ import * as client from '@kontiki/client';
 import * as recipes from '@kontiki/client/recipes';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { runInProcess } from '../in-process.js';
-import { EVENTS, Stage, USER } from './stage.js';
+import { EVENTS, OUTAGES, Stage, USER } from './stage.js';
 import { type Context, type Probe, SUBJECTS } from './subjects.js';
 
 /** Subjects without a caller who could receive an error. They must report their retries. */
@@ -30,11 +30,14 @@ async function start(stage: Stage, title: string): Promise<Running> {
     name: `app/(${title})`,
     endpoint: endpoints[0]!,
     fail: (error) => void (client.isEtcdError(error) && errors.push(error.code)),
+    callback: () => stage.callbackResult,
     command: (...words) => {
       let output = '';
       const flags = [`--endpoints=${endpoints}`, `--user=${USER}:${stage.password}`];
       const host = { sleep: (ms: number) => stage.sleep(ms), onStdout: (text: string) => (output = text) };
-      void runInProcess([...flags, ...words], host).then(({ code, stdout, stderr }) => {
+      // As with etcdctl, a holder continues without its key. Its warning counts as the error.
+      const onStderr = (text: string): void => void (text.includes('the key was deleted') && errors.push(text));
+      void runInProcess([...flags, ...words], { ...host, onStderr }).then(({ code, stdout, stderr }) => {
         // As with etcdctl, `lease keep-alive` prints the loss and exits with 0.
         if (code === 0 ? stdout.endsWith('expired or revoked.\n') : stderr.includes('Error: ')) errors.push(stderr);
       });
@@ -42,6 +45,7 @@ async function start(stage: Stage, title: string): Promise<Running> {
     },
   };
   const probe = await stage.cluster.wait(SUBJECTS[title]![1](context));
+  if (probe.rival !== undefined) stage.rivals.push(probe.rival);
   // A command loads its code in real time.
   await vi.dynamicImportSettled();
   return { title, probe, errors, retries };
@@ -81,6 +85,7 @@ it.each(EVENTS)('after %s, each recipe and command works or has ended with an er
     const outcome =
       errors.length > 0 ? 'ends' : (await cluster.wait(Promise.resolve(probe.works()))) ? 'works' : 'silent';
     expect.soft(outcome, `${title} ${errors}`).toBe(SUBJECTS[title]![0].includes(event) ? 'ends' : 'works');
-    if (BACKGROUND.includes(title)) expect.soft(retries, `the retries of ${title}`).not.toEqual([]);
+    if (BACKGROUND.includes(title) && OUTAGES.some((outage) => outage === event))
+      expect.soft(retries, `the retries of ${title}`).not.toEqual([]);
   }
 });

@@ -7,6 +7,7 @@ import { GrpcChannel, removeTree, SimulatedCluster, startClientProcess } from '@
 type Process = ReturnType<typeof startClientProcess>;
 
 export const USER = 'app';
+export const NEWS = 'news:1';
 /** Longer than the lease of any subject. */
 const OUTAGE_MS = 70_000;
 
@@ -25,6 +26,10 @@ export class Stage {
   });
   /** The password that the applications know. */
   password = 'first';
+  /** What the callbacks of the applications return. */
+  callbackResult: Promise<void> | undefined;
+  /** Each uses the name of one subject from another process, and stops. */
+  readonly rivals: (() => Promise<unknown>)[] = [];
 
   async start(): Promise<void> {
     await this.cluster.bootstrap(3, ['--snapshot-count=10000', '--heartbeat-interval=400', '--election-timeout=2000']);
@@ -63,6 +68,11 @@ export class Stage {
     network.heal();
   }
 
+  blockEventLoops(ms: number): Promise<void> {
+    for (const { host } of this.#applications) host.machine.pause(this.cluster.simulated.world.nowMs + ms);
+    return this.sleep(ms);
+  }
+
   resetConnections(): void {
     for (const socket of this.#applications.flatMap(({ sockets }) => [...sockets])) socket.reset();
   }
@@ -92,7 +102,9 @@ export class Stage {
   }
 }
 
-export type EventName = 'password' | 'role' | 'user' | 'compaction' | 'restore' | 'cut' | 'restart';
+/** Events that make requests or streams fail. */
+export const OUTAGES = ['password', 'role', 'user', 'compaction', 'restore', 'cut', 'restart'] as const;
+export type EventName = (typeof OUTAGES)[number] | 'deletion' | 'rival' | 'block' | 'hang';
 
 /** Each event ends with its repair, which is what the client's warning advises. */
 export const EVENTS: readonly (readonly [title: string, name: EventName, run: (stage: Stage) => Promise<void>])[] = [
@@ -156,6 +168,30 @@ export const EVENTS: readonly (readonly [title: string, name: EventName, run: (s
     async ({ cluster }) => {
       cluster.stop();
       for (const machine of cluster.machines) machine.start();
+    },
+  ],
+  [
+    'a deletion of their keys',
+    'deletion',
+    async ({ root }) => {
+      for (const { key, value } of (await root.list({ prefix: 'app/' }).all()).kvs) {
+        const isOfProbe = value === NEWS || /(\)|\/a)$/.test(key);
+        if (!isOfProbe) await root.delete(key);
+      }
+    },
+  ],
+  [
+    'a second process with the same name',
+    'rival',
+    async ({ rivals }) => void (await Promise.all(rivals.map((run) => run()))),
+  ],
+  ['a blocked event loop', 'block', (stage) => stage.blockEventLoops(OUTAGE_MS)],
+  [
+    'callbacks that begin to hang',
+    'hang',
+    async (stage) => {
+      stage.callbackResult = new Promise(() => {});
+      await stage.root.put('app/(configuration)/b', 'changed');
     },
   ],
 ];

@@ -1,6 +1,7 @@
 import type { Client, RangeCache } from '@kontiki/client';
 import * as recipes from '@kontiki/client/recipes';
-import type { EventName } from './stage.js';
+import { expect } from 'vitest';
+import { type EventName, NEWS } from './stage.js';
 
 export interface Context {
   /** The subject's own client. */
@@ -11,6 +12,8 @@ export interface Context {
   readonly endpoint: string;
   /** Records an error that the application has received. */
   fail(error: unknown): void;
+  /** A callback of the application, which may hang. */
+  callback(): Promise<void> | undefined;
   /** Starts a command of kontikictl. @returns a function that returns its output so far */
   command(...words: string[]): () => string;
 }
@@ -19,18 +22,20 @@ export interface Context {
 export interface Probe {
   /** A change that the subject must react to. */
   change?(): Promise<unknown>;
+  /** Uses the same name from another process, and stops. */
+  rival?(): Promise<unknown>;
   works(): boolean | Promise<boolean>;
 }
 
 type Start = (context: Context) => Promise<Probe>;
 
 const ttl = '30s';
-const NEWS = 'news:1';
 const NEVER: readonly EventName[] = [];
 const REFUSED: readonly EventName[] = ['password', 'role', 'user'];
-const LEASE_LOST: readonly EventName[] = [...REFUSED, 'restore', 'cut'];
+const LEASE_LOST: readonly EventName[] = [...REFUSED, 'restore', 'cut', 'block'];
+const KEY_LOST: readonly EventName[] = [...LEASE_LOST, 'deletion'];
 /** A restored cluster still has the lease, and nothing else depends on the history. */
-const NOT_RENEWED: readonly EventName[] = [...REFUSED, 'cut'];
+const NOT_RENEWED: readonly EventName[] = [...REFUSED, 'cut', 'block'];
 const EVENTS_LOST: readonly EventName[] = [...REFUSED, 'restore', 'compaction'];
 
 /** Each subject ends with an error at the listed events, and works after all others. */
@@ -43,38 +48,58 @@ export const SUBJECTS: Readonly<Record<string, readonly [endsAt: readonly EventN
   replica: [REFUSED, caching(({ app, name }) => app.replica({ prefix: `${name}/` }))],
   watch: [EVENTS_LOST, reading(({ app, name }) => app.watch({ prefix: `${name}/` }))],
   'election, observing': [REFUSED, reading(({ app, name }) => recipes.election(app, name).observe())],
-  'election, leading': [LEASE_LOST, holding(({ app, name }) => recipes.election(app, name).campaign('', { ttl }))],
-  'election, waiting': [LEASE_LOST, queued(({ app, name }) => recipes.election(app, name).campaign('', { ttl }))],
-  'lock, held': [LEASE_LOST, holding(({ app, name }) => recipes.lock(app, name, { ttl }))],
-  withLock: [LEASE_LOST, queued(({ app, name }) => recipes.withLock(app, name, async () => {}, { ttl }))],
-  readLock: [LEASE_LOST, queued(({ app, name }) => recipes.readLock(app, name, { ttl }), '/write')],
-  writeLock: [LEASE_LOST, queued(({ app, name }) => recipes.writeLock(app, name, { ttl }), '/read')],
-  semaphore: [LEASE_LOST, queued(({ app, name }) => recipes.semaphore(app, name, { ttl, permits: 1 }))],
-  openSession: [NOT_RENEWED, holding(session)],
+  'election, leading': [KEY_LOST, holding(({ app, name }) => recipes.election(app, name).campaign('', { ttl }))],
+  'election, waiting': [KEY_LOST, queued(({ app, name }) => recipes.election(app, name).campaign('', { ttl }))],
+  'lock, held': [KEY_LOST, holding(({ app, name }) => recipes.lock(app, name, { ttl }))],
+  withLock: [KEY_LOST, queued(({ app, name }) => recipes.withLock(app, name, async () => {}, { ttl }))],
+  'withLock, running': [
+    KEY_LOST,
+    running(({ app, name }, body) => recipes.withLock(app, name, ({ signal }) => body(signal), { ttl })),
+  ],
+  'whileLeader, running': [KEY_LOST, running(({ app, name }, task) => recipes.whileLeader(app, name, task, { ttl }))],
+  'semaphore, held': [KEY_LOST, holding(({ app, name }) => recipes.semaphore(app, name, { ttl, permits: 1 }))],
+  readLock: [KEY_LOST, queued(({ app, name }) => recipes.readLock(app, name, { ttl }), '/write')],
+  writeLock: [KEY_LOST, queued(({ app, name }) => recipes.writeLock(app, name, { ttl }), '/read')],
+  semaphore: [KEY_LOST, queued(({ app, name }) => recipes.semaphore(app, name, { ttl, permits: 1 }))],
+  openSession: [NOT_RENEWED, async (context) => ({ works: (await holding(session)(context)).works })],
   whileLeader: [REFUSED, queued(({ app, name }) => recipes.whileLeader(app, name, () => {}, { ttl }))],
   barrier: [[...REFUSED, 'restore'], blocked(({ app, name }) => recipes.barrier(app, name).wait())],
-  doubleBarrier: [[...LEASE_LOST, 'compaction'], doubleBarrier],
+  doubleBarrier: [[...KEY_LOST, 'compaction'], doubleBarrier],
   rateLimiter: [
     [...REFUSED, 'restore'],
     blocked(({ app, name }) => recipes.rateLimiter(app, name, { limit: 1, per: '1h' }).take()),
   ],
   queue: [LEASE_LOST, queue],
+  'queue, taken': [KEY_LOST, takenItem],
   schedule: [REFUSED, schedule],
   counter: [NEVER, calling(({ app, name }) => recipes.counter(app, name).add())],
   stm: [NEVER, calling(({ app, name }) => recipes.stm(app, async (tx) => tx.put(name, `${await tx.get(name)}+`)))],
-  'kontikictl lock, held': [LEASE_LOST, commandHolding('lock', '--ttl=30')],
-  'kontikictl lock, waiting': [LEASE_LOST, commandQueued('lock', '--ttl=30')],
-  'kontikictl elect, leading': [LEASE_LOST, commandHolding('elect', 'me')],
-  'kontikictl elect, waiting': [LEASE_LOST, commandQueued('elect', 'me')],
+  'kontikictl lock, held': [KEY_LOST, commandHolding('lock', '--ttl=30')],
+  'kontikictl lock, waiting': [KEY_LOST, commandQueued('lock', '--ttl=30')],
+  'kontikictl elect, leading': [KEY_LOST, commandHolding('elect', 'me')],
+  'kontikictl elect, waiting': [KEY_LOST, commandQueued('elect', 'me')],
   'kontikictl elect --listen': [REFUSED, commandReading('elect', '--listen')],
   'kontikictl watch': [EVENTS_LOST, commandReading('watch', '--prefix')],
   'kontikictl lease keep-alive': [NOT_RENEWED, keepAlive],
   'kontikictl make-mirror': [EVENTS_LOST, makeMirror],
 };
 
-async function configuration({ app, root, name }: Context): Promise<Probe> {
-  const config = await recipes.configuration(app, name, { a: { default: '' } });
-  return { change: () => root.put(`${name}/a`, NEWS), works: () => config.get('a') === NEWS && config.isCurrent };
+async function configuration({ app, root, name, callback }: Context): Promise<Probe> {
+  const settings = { a: { default: '' }, b: { default: '' } };
+  await root.put(`${name}/b`, 'stored');
+  const config = await recipes.configuration(app, name, settings);
+  config.on('change', callback);
+  return {
+    rival: async () => {
+      await using other = await recipes.configuration(root, name, settings);
+      await other.set('b', 'rival');
+    },
+    change: () => root.put(`${name}/a`, NEWS),
+    works: async () => {
+      const b = (await root.get(`${name}/b`))?.value.replaceAll('"', '') ?? '';
+      return config.get('a') === NEWS && config.get('b') === b && config.isCurrent;
+    },
+  };
 }
 
 async function grpcResolver({ app, root, name }: Context): Promise<Probe> {
@@ -84,8 +109,16 @@ async function grpcResolver({ app, root, name }: Context): Promise<Probe> {
 }
 
 async function register(context: Context): Promise<Probe> {
-  const registration = await recipes.register(context.app, context.name, { address: NEWS }, { ttl });
-  return { works: () => registration.isListed && hasKey(context) };
+  const { app, root, name, callback } = context;
+  const registration = await recipes.register(app, name, { address: NEWS }, { ttl, check: callback });
+  return {
+    rival: async () => (await recipes.register(root, name, { address: NEWS })).close(),
+    works: async () => {
+      const wasListed = registration.isListed && (await hasKey(context));
+      await registration.close();
+      return wasListed && !(await hasKey(context));
+    },
+  };
 }
 
 async function session({ app, name }: Context): Promise<recipes.Session> {
@@ -105,11 +138,38 @@ async function queue(context: Context): Promise<Probe> {
   return { change: () => recipes.queue(root, name).put(NEWS), works: hasResolved(context, taken) };
 }
 
-async function schedule({ app, name, fail }: Context): Promise<Probe> {
-  let runs = 0;
+async function takenItem({ app, root, name, fail }: Context): Promise<Probe> {
+  const jobs = recipes.queue(root, name);
+  await jobs.put(NEWS);
+  const item = await recipes.queue(app, name).take({ ttl });
+  item.signal.addEventListener('abort', () => fail(item.signal.reason));
+  return {
+    rival: () => expect(jobs.take({ wait: '1s' })).rejects.toMatchObject({ code: 'DEADLINE_EXCEEDED' }),
+    works: () => item.done().then(async () => (await jobs.size()) === 0),
+  };
+}
+
+/** Two instances, of which one may hang. */
+async function schedule({ app, root, name, fail, callback }: Context): Promise<Probe> {
+  const times: number[] = [];
+  let before = 0;
   const timetable = { nextRun: (after: Date) => new Date((Math.floor(+after / 10_000) + 1) * 10_000) };
-  recipes.schedule(app, name, timetable, () => runs++).catch(fail);
-  return { change: async () => (runs = 0), works: () => runs > 0 };
+  const run = ({ time }: recipes.Occurrence): number => times.push(+time);
+  recipes.schedule(app, name, timetable, (occurrence) => run(occurrence) && callback()).catch(fail);
+  recipes.schedule(app, name, timetable, run).catch(fail);
+  return {
+    rival: () => {
+      const endMs = root.connection.calls.options.clock.now() + 20_000;
+      return recipes.schedule(
+        root,
+        name,
+        { nextRun: (after) => (+after < endMs ? timetable.nextRun(after) : null) },
+        run,
+      );
+    },
+    change: async () => (before = times.length),
+    works: () => times.length > before && new Set(times).size === times.length,
+  };
 }
 
 async function keepAlive(context: Context): Promise<Probe> {
@@ -148,15 +208,29 @@ function holding(acquire: (context: Context) => Promise<{ readonly signal: Abort
   return async (context) => {
     const { signal } = await acquire(context);
     signal.addEventListener('abort', () => context.fail(signal.reason));
-    return { works: () => hasKey(context) };
+    return { rival: () => failToLock(context), works: () => hasKey(context) };
   };
+}
+
+/** Holds its key for a callback that never ends. */
+function running(
+  run: (context: Context, callback: (signal: AbortSignal) => Promise<never>) => Promise<unknown>,
+): Start {
+  return holding(
+    (context) => new Promise((resolve) => void run(context, (signal) => new Promise(() => resolve({ signal })))),
+  );
+}
+
+async function failToLock({ root, name }: Context): Promise<void> {
+  await expect(recipes.lock(root, name, { wait: '1s' })).rejects.toMatchObject({ code: 'DEADLINE_EXCEEDED' });
 }
 
 /** Waits behind another candidate. */
 function queued(acquire: (context: Context) => Promise<unknown>, kind = ''): Start {
   return async (context) => {
     const key = await addCandidate(context, kind);
-    return { change: () => context.root.delete(key), works: hasResolved(context, acquire(context)) };
+    const rival = () => failToLock({ ...context, name: context.name + kind });
+    return { rival, change: () => context.root.delete(key), works: hasResolved(context, acquire(context)) };
   };
 }
 
@@ -180,7 +254,7 @@ function calling(call: (context: Context) => Promise<unknown>): Start {
 function commandHolding(command: string, argument: string): Start {
   return async (context) => {
     const output = context.command(command, context.name, argument);
-    return { works: () => output().includes(context.name) && hasKey(context) };
+    return { rival: () => failToLock(context), works: () => output().includes(context.name) && hasKey(context) };
   };
 }
 

@@ -2,6 +2,7 @@ import { rpc } from '@kontiki/proto';
 import { check, checkOptions, FLAG, type Kind, NAME } from '../arguments.js';
 import { type CallExecutor, REQUEST_OPTIONS, type RequestOptions } from '../call-executor.js';
 import { MEMBER_ID, type MemberId } from '../ids.js';
+import { withJsonIds } from '../json-ids.js';
 import { callRead, callWrite } from './invoke.js';
 
 const { methods } = rpc.ClusterDefinition;
@@ -85,5 +86,5 @@ export class Cluster {
 }
 
 function toMember({ ID, name, peerURLs, clientURLs, isLearner }: rpc.Member): Member {
-  return { id: ID as MemberId, name, peerUrls: peerURLs, clientUrls: clientURLs, isLearner };
+  return withJsonIds({ id: ID as MemberId, name, peerUrls: peerURLs, clientUrls: clientURLs, isLearner });
 }

@@ -3,6 +3,7 @@ import { COUNT, check, checkOptions, checkProperties, NAME, oneOf, required, TEX
 import { type CallExecutor, REQUEST_OPTIONS, type RequestOptions } from '../call-executor.js';
 import { EtcdError } from '../errors.js';
 import { MEMBER_ID, type MemberId } from '../ids.js';
+import { withJsonIds } from '../json-ids.js';
 import { callRead, callWrite, MEMBER_OPTIONS, type MemberOptions } from './invoke.js';
 import { type SnapshotOptions, snapshot } from './snapshot.js';
 
@@ -59,7 +60,7 @@ export class Maintenance {
   /** Status of one member. Call it for each `endpoint`. */
   async status(options?: MemberOptions): Promise<MemberStatus> {
     const status = await callRead(this.#calls, methods.status, {}, options);
-    return {
+    return withJsonIds({
       id: status.header!.memberId as MemberId,
       version: status.version,
       leader: status.leader === 0n ? undefined : (status.leader as MemberId),
@@ -71,16 +72,18 @@ export class Maintenance {
       dbBytes: status.dbSize,
       dbBytesInUse: status.dbSizeInUse,
       errors: status.errors,
-    };
+    });
   }
 
   /** Active alarms. */
   async alarms(options?: RequestOptions): Promise<readonly Alarm[]> {
     const { alarms } = await callRead(this.#calls, methods.alarm, { action: Actions.GET }, options);
-    return alarms.map(({ memberID, alarm }) => ({
-      type: alarm === rpc.AlarmType.NOSPACE ? 'NOSPACE' : 'CORRUPT',
-      member: memberID as MemberId,
-    }));
+    return alarms.map(({ memberID, alarm }) =>
+      withJsonIds<Alarm>({
+        type: alarm === rpc.AlarmType.NOSPACE ? 'NOSPACE' : 'CORRUPT',
+        member: memberID as MemberId,
+      }),
+    );
   }
 
   /** Clears an alarm after its cause was removed. */

@@ -2,7 +2,7 @@ import type { ChannelCredentials, ChannelOptions, Interceptor } from '@grpc/grpc
 import { CALLBACK, checkOptions, type KindsOf, listOf, made, OBJECT } from '../arguments.js';
 import { Client } from '../client.js';
 import { EtcdError } from '../errors.js';
-import { CLIENT_OPTIONS, type ClientOptions } from '../options.js';
+import { CLIENT_OPTIONS, type ClientOptions, optionsOrLocal } from '../options.js';
 import { connectGrpcJs } from './transport.js';
 
 /** The options of the main entry point, and those of grpc-js. */
@@ -23,6 +23,8 @@ const OPTIONS: KindsOf<GrpcJsClientOptions> = {
   channelOptions: OBJECT,
 };
 
+/** Creates a client of `http://127.0.0.1:2379`. It connects with the first call. */
+export function createClient(): Client;
 /**
  * Creates a client whose calls go through grpc-js. It connects with the first call.
  *
@@ -30,7 +32,9 @@ const OPTIONS: KindsOf<GrpcJsClientOptions> = {
  * await using client = createClient({ endpoints: 'http://127.0.0.1:2379', interceptors: [logCalls] });
  * @throws EtcdError `INVALID_ARGUMENT`
  */
-export function createClient(options: GrpcJsClientOptions): Client {
+export function createClient(options: GrpcJsClientOptions): Client;
+export function createClient(...given: [] | [GrpcJsClientOptions]): Client {
+  const options: GrpcJsClientOptions = optionsOrLocal(given);
   checkOptions(options, OPTIONS);
   const { credentials, interceptors, channelOptions, tls } = options;
   if (credentials !== undefined && tls !== undefined) {

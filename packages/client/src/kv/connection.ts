@@ -7,4 +7,6 @@ export interface Connection {
   readonly calls: CallExecutor;
   readonly watches: WatchStream;
   readonly leases: LeaseStream;
+  /** Each watch takes one of a browser's few connections, which the renewals of leases need too. */
+  readonly hasFewWatches?: boolean;
 }

@@ -6,6 +6,7 @@ import { canceled } from '../cancellation.js';
 import { DURATION, type Duration, toMs } from '../duration.js';
 import { EtcdError, isEtcdError } from '../errors.js';
 import { LEASE_ID, type LeaseId, leaseId } from '../ids.js';
+import { withJsonIds } from '../json-ids.js';
 import { renewOnce } from './renew-once.js';
 import type { LeaseStream, TrackedLease } from './stream.js';
 
@@ -70,7 +71,7 @@ export class Lease implements AsyncClosable {
   /** As granted by the server. */
   readonly ttlMs: number;
   /** Aborts when the lease is no longer reliable, with an EtcdError as the reason, usually `LEASE_LOST`. */
-  readonly signal: AbortSignal;
+  declare readonly signal: AbortSignal;
   /** Shared by all `Lease` objects of this id in the client. @internal */
   readonly tracked: TrackedLease;
   readonly #calls: CallExecutor;
@@ -83,7 +84,13 @@ export class Lease implements AsyncClosable {
     this.#calls = calls;
     this.#stream = stream;
     this.tracked = stream.track(term.id, { ...term, ttlMs: term.leftMs });
-    this.signal = this.tracked.signal;
+    const get = (): AbortSignal => {
+      this.tracked.endIfExpired();
+      return this.tracked.signal;
+    };
+    // An own property, so that `{ ...lease }` has it.
+    Object.defineProperty(this, 'signal', { get, enumerable: true, configurable: true });
+    withJsonIds(this, ['id', 'ttlMs']);
   }
 
   /** @throws EtcdError `LEASE_NOT_FOUND` */

@@ -2,6 +2,7 @@ import { rpc } from '@kontiki/proto';
 import { checkOptions } from '../arguments.js';
 import { type CallExecutor, type Method, REQUEST_OPTIONS, type RequestOptions } from '../call-executor.js';
 import type { LeaseId } from '../ids.js';
+import { withJsonIds } from '../json-ids.js';
 import { type Lease, type LeaseStatus, leaseStatus, revokeLease, type StatusOptions, startLease } from './lease.js';
 import type { LeaseStream } from './stream.js';
 
@@ -23,7 +24,7 @@ export class Leases {
     if (options !== undefined) checkOptions(options, REQUEST_OPTIONS);
     const message = rpc.LeaseLeasesRequest.encode({}).finish();
     const { leases } = rpc.LeaseLeasesResponse.decode(await this.#calls.unary(LEASES, message, options));
-    return leases.map(({ ID }) => ID as LeaseId);
+    return withJsonIds(leases.map(({ ID }) => ID as LeaseId));
   }
 
   /** @throws EtcdError `LEASE_NOT_FOUND` */

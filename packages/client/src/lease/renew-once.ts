@@ -2,6 +2,7 @@ import { rpc } from '@kontiki/proto';
 import type { CallExecutor } from '../call-executor.js';
 import type { LeaseId } from '../ids.js';
 import { LinkedAbortController } from '../linked-abort-controller.js';
+import type { OpenStream } from '../open-stream.js';
 import { KEEP_ALIVE } from './stream.js';
 
 /** Also for callers without a time limit. */
@@ -16,10 +17,15 @@ export async function renewOnce(
 ): Promise<number> {
   calls.inFlight.begin();
   const end = new LinkedAbortController(signal);
-  const timer = calls.options.clock.after(Math.min(timeoutMs, MAX_WAIT_MS), () => end.abort(undefined));
+  let open: OpenStream | undefined;
+  const timer = calls.options.clock.after(Math.min(timeoutMs, MAX_WAIT_MS), () => {
+    open?.hung();
+    end.abort(undefined);
+  });
   let ttlMs = 0;
   try {
-    const { stream } = await calls.stream(KEEP_ALIVE, end.signal);
+    open = await calls.stream(KEEP_ALIVE, end.signal);
+    const { stream } = open;
     stream.send(rpc.LeaseKeepAliveRequest.encode({ ID: id }).finish());
     const [response] = (await stream.receive()) ?? [];
     if (response !== undefined) ttlMs = 1_000 * rpc.LeaseKeepAliveResponse.decode(response).TTL;

@@ -15,6 +15,8 @@ export interface TrackedLease {
   readonly signal: AbortSignal;
   /** Keys that are named after the lease, so that two sessions on it do not use the same one. */
   readonly keyNames: Set<string>;
+  /** Aborts `signal` if the deadline has passed. After the event loop was blocked, the timer has not done that yet. */
+  endIfExpired(): void;
 }
 
 /** Follows the renewals of one lease. */
@@ -133,7 +135,10 @@ export class LeaseStream {
     const known = this.#tracked.get(id);
     if (known !== undefined) return known;
     const ended = new AbortController();
-    const entry: Entry = { ended, signal: ended.signal, keyNames: new Set() };
+    const endIfExpired = (): void => {
+      if (this.#schedule.isExpired(id, this.#clock.monotonic())) this.#expire(id);
+    };
+    const entry: Entry = { ended, signal: ended.signal, keyNames: new Set(), endIfExpired };
     if (this.#closed === undefined) this.#tracked.set(id, entry);
     else ended.abort(this.#closed);
     return entry;
@@ -155,11 +160,13 @@ export class LeaseStream {
   #tick(): void {
     const { renew, lost, isStuck } = this.#schedule.due(this.#clock.monotonic());
     for (const id of renew) this.#stream.send(new BinaryWriter().tag(LeaseKeepAliveRequestTag.ID).int64(id).finish());
-    for (const id of lost) {
-      this.end(id, new EtcdError('LEASE_LOST', 'the lease was not renewed in time', { cause: this.#failure }));
-    }
-    if (isStuck) this.#stream.reopen();
+    for (const id of lost) this.#expire(id);
+    if (isStuck) this.#stream.leaveHungEndpoint();
     this.#setTimer();
+  }
+
+  #expire(id: LeaseId): void {
+    this.end(id, new EtcdError('LEASE_LOST', 'the lease was not renewed in time', { cause: this.#failure }));
   }
 
   /** Sets the timer to the earliest deadline. */

@@ -69,6 +69,11 @@ export class RenewalSchedule<L> {
     return this.#leases.has(lease);
   }
 
+  isExpired(lease: L, nowMs: number): boolean {
+    const timing = this.#leases.get(lease);
+    return timing !== undefined && timing.expiresMs <= nowMs;
+  }
+
   due(nowMs: number): Due<L> {
     const renew: L[] = [];
     const lost: L[] = [];

@@ -6,6 +6,7 @@ import type { Namespace } from '../kv/namespace.js';
 import { Candidates } from './candidates.js';
 import { HeldKey } from './held-key.js';
 import { checkNamed } from './named.js';
+import { keyGone } from './own-key.js';
 import { ACQUIRE_OPTIONS, type AcquireOptions, acquireInOrder, type QueuedKey } from './queued-key.js';
 import { retryUntilAnswered } from './retry-until-answered.js';
 import { WAIT_OPTIONS, type WaitOptions, withWaitLimit } from './wait-limit.js';
@@ -132,6 +133,7 @@ function waitUntilComplete(parties: number): WaitStrategy {
         if (event.type === 'delete') present.delete(blockers.keyOf(event));
         else if (blockers.has(event.kv)) present.add(blockers.keyOf(event));
       }
+      if (!present.has(own.key)) throw keyGone(own.key);
       if (present.size === parties) return;
     }
   };

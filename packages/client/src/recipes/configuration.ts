@@ -1,4 +1,4 @@
-import { type AsyncClosable, warnOnce } from '@kontiki/std';
+import { type AsyncClosable, equals, warnOnce } from '@kontiki/std';
 import { CALLBACK, check, checkOptions, isObject, type Kind, type KindsOf, oneOf, SIGNAL } from '../arguments.js';
 import type { RequestOptions } from '../call-executor.js';
 import { callListener } from '../call-listener.js';
@@ -8,7 +8,9 @@ import type { Namespace } from '../kv/namespace.js';
 import type { StandardSchema } from '../typed/standard-schema.js';
 import type { RangeCache } from '../watch/range-cache.js';
 import { checkNamed } from './named.js';
-import { codecOf, decodeFields, decodeSetting, hasFields, isSameValue } from './setting-values.js';
+import { type CompletedDefault, completeDefault } from './setting-defaults.js';
+import { isSameValue } from './setting-fields.js';
+import { codecOf, decodeFields, decodeSetting, hasFields } from './setting-values.js';
 
 /** A setting. */
 export interface Setting<V> {
@@ -17,7 +19,7 @@ export interface Setting<V> {
    * accepted if that is `undefined` or `null`.
    */
   readonly schema?: StandardSchema<unknown, V> | undefined;
-  /** The value while the key does not exist. */
+  /** The value while the key does not exist. It is an output of the schema, and is never converted. */
   readonly default: V;
 }
 
@@ -50,7 +52,7 @@ type Stored = KeyValue<Uint8Array, Uint8Array>;
 
 /** Options of {@link configuration}. */
 export interface ConfigurationOptions {
-  /** Called for a stored value that is invalid. The last valid one stays in effect. Default: a process warning. */
+  /** Called for a stored value that is invalid. The last valid one or the default is used. Default: a process warning. */
   readonly onInvalid?: ((error: EtcdError) => void) | undefined;
   /** Closes the configuration. */
   readonly signal?: AbortSignal | undefined;
@@ -75,6 +77,9 @@ export class Configuration<S extends Settings> implements AsyncClosable {
   readonly #stored: Map<string, Map<string, Stored>> = new Map();
   readonly #unknownKeys: Set<string> = new Set();
   readonly #values: Map<string, unknown> = new Map();
+  readonly #defaults: ReadonlyMap<string, CompletedDefault>;
+  /** The keys of each invalid setting at its last warning. */
+  readonly #warned: Map<string, ReadonlyMap<string, Stored>> = new Map();
   readonly #observers: Set<(name: keyof S) => void> = new Set();
   readonly #cache: RangeCache<Uint8Array, Uint8Array>;
 
@@ -84,14 +89,17 @@ export class Configuration<S extends Settings> implements AsyncClosable {
     folder: string,
     settings: S,
     cache: RangeCache<Uint8Array, Uint8Array>,
-    { onInvalid = (error) => warnOfInvalid(folder, error) }: ConfigurationOptions,
+    options: ConfigurationOptions,
   ) {
     this.#space = space;
     this.#folder = folder;
     this.#settings = settings;
     this.#cache = cache;
+    this.#defaults = new Map(Object.entries(settings).map(([name, setting]) => [name, completeDefault(setting)]));
+    const { onInvalid = (error: EtcdError): void => this.#warnOfInvalid(error) } = options;
     // What it throws for one of the first values rejects `configuration`.
     this.#apply([...cache.values()], onInvalid);
+    for (const name of this.#defaults.keys()) if (!this.#stored.has(name)) this.#warnOfDefault(name);
     cache.onRevision((changes) => this.#apply(changes, (error) => callListener(onInvalid, error)));
   }
 
@@ -108,7 +116,7 @@ export class Configuration<S extends Settings> implements AsyncClosable {
   /** The current value. */
   get<Name extends keyof S>(name: Name): Values<S>[Name] {
     const key = this.#key(name);
-    return (this.#values.has(key) ? this.#values.get(key) : this.#settings[name]!.default) as Values<S>[Name];
+    return (this.#values.has(key) ? this.#values.get(key) : this.#defaults.get(key)!.value) as Values<S>[Name];
   }
 
   /** Stores a value. Observers, including this object, receive it a little later. @throws EtcdError `INVALID_VALUE` */
@@ -159,6 +167,7 @@ export class Configuration<S extends Settings> implements AsyncClosable {
     );
     const before = new Map([...names].map((name) => [name, this.get(name)]));
     const errors = [...names].flatMap((name) => this.#update(name) ?? []);
+    for (const name of names) this.#warnOfDefault(name);
     for (const error of errors) onInvalid(error);
     for (const [name, value] of before) {
       if (!isSameValue(value, this.get(name))) for (const observer of this.#observers) callListener(observer, name);
@@ -171,7 +180,8 @@ export class Configuration<S extends Settings> implements AsyncClosable {
     // An import from Consul has an empty key for each folder.
     const isAbsent = kv === undefined || (name !== key && kv.value.length === 0 && /(?:^|\/)$/.test(key));
     if (name === undefined) {
-      if (!isAbsent) this.#warnOfUnknown(key);
+      if (isAbsent) this.#unknownKeys.delete(key);
+      else this.#warnOfUnknown(key);
     } else if (isAbsent) this.#stored.get(name)?.delete(key);
     else this.#stored.set(name, (this.#stored.get(name) ?? new Map()).set(key, kv));
     return name;
@@ -194,12 +204,17 @@ export class Configuration<S extends Settings> implements AsyncClosable {
       try {
         this.#values.set(name, this.#decode(name, stored));
       } catch (cause) {
-        const message = `${name} keeps its last value: ${cause instanceof Error ? cause.message : cause}`;
+        const message = `${name} ${this.#fallbackOf(name)}: ${cause instanceof Error ? cause.message : cause}`;
         const modRevision = [...stored.values()].reduce((latest, kv) => Math.max(latest, kv.modRevision), 0);
         return new EtcdError('INVALID_VALUE', message, { key: name, modRevision, cause });
       }
     }
+    this.#warned.delete(name);
     return undefined;
+  }
+
+  #fallbackOf(name: string): string {
+    return this.#values.has(name) ? 'keeps its last value' : 'uses its default';
   }
 
   #decode(name: string, stored: ReadonlyMap<string, Stored>): unknown {
@@ -210,6 +225,24 @@ export class Configuration<S extends Settings> implements AsyncClosable {
     const key = this.#folder + name;
     if (stored.size > 1) warnOnce(WARNING, `the keys below ${key}/ are ignored until you delete the key ${key}`);
     return decodeSetting(setting, own.value);
+  }
+
+  /** The error's own message may quote the value, which can be a secret. */
+  #warnOfInvalid({ key, modRevision }: EtcdError): void {
+    const name = String(key);
+    const stored = this.#stored.get(name)!;
+    const warned = this.#warned.get(name);
+    if (warned !== undefined && haveSameValues(warned, stored)) return;
+    this.#warned.set(name, new Map(stored));
+    const problem = `${this.#folder}${name} has an invalid value at revision ${modRevision}`;
+    const remedy = 'correct the value, or pass onInvalid to see the reason';
+    warnOnce(WARNING, `${problem}, so the setting ${this.#fallbackOf(name)}: ${remedy}`);
+  }
+
+  #warnOfDefault(name: string): void {
+    const { problem } = this.#defaults.get(name)!;
+    if (problem === undefined || this.#values.has(name)) return;
+    warnOnce(WARNING, `${this.#folder}${name} uses a default that ${problem}: complete it, or store the setting`);
   }
 
   #warnOfUnknown(key: string): void {
@@ -254,8 +287,6 @@ export async function configuration<S extends Settings>(
   }
 }
 
-/** The error's own message may quote the value, which can be a secret. */
-function warnOfInvalid(folder: string, { key, modRevision }: EtcdError): void {
-  const problem = `${folder}${key} has an invalid value at revision ${modRevision}, so the setting keeps its last one`;
-  warnOnce(WARNING, `${problem}: correct the value, or pass onInvalid to see the reason`);
+function haveSameValues(a: ReadonlyMap<string, Stored>, b: ReadonlyMap<string, Stored>): boolean {
+  return a.size === b.size && [...a].every(([key, { value }]) => b.has(key) && equals(value, b.get(key)!.value));
 }

@@ -3,7 +3,7 @@ import type { Condition } from '../txn/condition.js';
 import type { QueuedKey } from './queued-key.js';
 
 /**
- * Something that is held until it is released or its lease is lost.
+ * Something that is held until it is released, its key is deleted or its lease is lost.
  *
  * A lease cannot guarantee that only one process believes to be the holder: after a pause of a minute, a process does
  * not know yet that its lease has expired, and a write that it has sent may arrive after the next holder has started.

@@ -94,7 +94,7 @@ describe('a configuration', () => {
     expect(changed).toEqual(['port 8080', 'port 80', 'workers 1']);
     await client.put('web/workers', '"some"');
     await environment.clock.advance(0);
-    expect(refused).toEqual(['port keeps its last value: no number', 'workers keeps its last value: it is no number']);
+    expect(refused).toEqual(['port keeps its last value: no number', 'workers uses its default: it is no number']);
     // @ts-expect-error a port is a number
     await expect(config.set('port', 'http')).rejects.toMatchObject({ code: 'INVALID_VALUE' });
   });

@@ -43,6 +43,7 @@ export async function withLock<T>(
   check('body', body, CALLBACK);
   await using held = await lock(client, name, options);
   const result = await body(held);
-  held.signal.throwIfAborted();
+  const loss = await held.queuedKey.verify();
+  if (loss !== undefined) throw loss;
   return result;
 }

@@ -10,6 +10,7 @@ import type { Op } from '../txn/op.js';
 import { CODEC, type Codec, text } from '../typed/codec.js';
 import { deleteLatePuts, deleteUncertainPut } from './delete-late-puts.js';
 import { checkNamed } from './named.js';
+import { whenGone } from './own-key.js';
 import { type AcquireOptions, checkAcquireOptions } from './queued-key.js';
 import { retryUntilAnswered, retryUntilRepaired } from './retry-until-answered.js';
 import { openSession, type Session } from './session.js';
@@ -52,6 +53,8 @@ export class QueueItem<V> implements AsyncClosable {
   readonly #session: Session;
   readonly #ownsSession: boolean;
   readonly #end: LinkedAbortController;
+  /** Must be called before this object deletes the claim, which is no loss. */
+  #stopWatching: () => void;
 
   /** @internal */
   constructor(space: Namespace, claim: Claim<V>, session: Session, ownsSession: boolean) {
@@ -61,12 +64,14 @@ export class QueueItem<V> implements AsyncClosable {
     this.#session = session;
     this.#ownsSession = ownsSession;
     this.#end = new LinkedAbortController(session.signal);
+    this.#stopWatching = this.#watchClaim();
   }
 
   /**
    * Aborts when other consumers can take the item: with `LEASE_LOST`, or with `CLOSED` after it is done or returned.
    */
   get signal(): AbortSignal {
+    this.#session.lease.tracked.endIfExpired();
     return this.#end.signal;
   }
 
@@ -91,9 +96,11 @@ export class QueueItem<V> implements AsyncClosable {
     const txn = this.#space
       .txn()
       .if(() => [this.isHeld])
-      .then((t) => [t.delete(item), t.delete(key), ...results]);
+      .then((t) => [t.delete(item), t.delete(key), ...results])
+      .else((t) => [t.get(item, { as: 'none' })]);
     let outcomeUnknown = false;
-    const { succeeded } = await retryUntilAnswered(
+    this.#stopWatching();
+    const result = await retryUntilAnswered(
       this.#space.connection.calls,
       this.signal,
       () => txn.commit(),
@@ -101,18 +108,21 @@ export class QueueItem<V> implements AsyncClosable {
         outcomeUnknown ||= mayBeApplied(error);
       },
     ).catch((error: unknown) => {
+      this.#stopWatching = this.#watchClaim();
       throw this.signal.aborted ? this.signal.reason : error;
     });
-    // While the lease is valid, only an earlier attempt can have deleted the claim.
-    if (!succeeded && !(outcomeUnknown && !this.signal.aborted)) {
-      throw new EtcdError('LEASE_LOST', `${item} is not held any more: others may have it`);
-    }
-    await this.#release();
+    // If the item is gone while the lease is valid, an earlier attempt has succeeded.
+    const isDone = result.succeeded || (outcomeUnknown && !this.signal.aborted && result.results[0].kv === undefined);
+    if (isDone) return this.#release();
+    const loss = new EtcdError('LEASE_LOST', `${item} is not held any more: others may have it`);
+    await this.#lose(loss);
+    throw loss;
   }
 
   /** Returns the item to the queue unless it is done. Never throws, and takes at most 3 s. */
   async [Symbol.asyncDispose](): Promise<void> {
-    if (this.signal.aborted) return;
+    if (this.#end.signal.aborted) return;
+    this.#stopWatching();
     const { key, revision, id, mayArriveLate } = this.#claim;
     const { signal } = this.#session;
     if (!this.#ownsSession) {
@@ -129,6 +139,18 @@ export class QueueItem<V> implements AsyncClosable {
       if (mayArriveLate) void deleteLatePuts(this.#space, key, revision + 1, signal, id);
     }
     await this.#release();
+  }
+
+  #watchClaim(): () => void {
+    const { key, revision } = this.#claim;
+    return whenGone(this.#space, { key, createRevision: revision }, this.signal, (loss) => void this.#lose(loss));
+  }
+
+  #lose(error: EtcdError): Promise<void> {
+    const { key, revision, id, mayArriveLate } = this.#claim;
+    if (mayArriveLate) void deleteLatePuts(this.#space, key, revision + 1, this.#session.signal, id);
+    this.#end.abort(error);
+    return this.#release();
   }
 
   async #release(): Promise<void> {
@@ -186,6 +208,7 @@ export class Queue<V = string, In = V> {
         (end, onMustWait) => this.#next(session, end, onMustWait),
         session.signal,
       );
+      session.signal.throwIfAborted();
       return new QueueItem(this.#space, claim, session, shared === undefined);
     } catch (error) {
       if (shared === undefined) await session.close();

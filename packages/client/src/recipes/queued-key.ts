@@ -8,6 +8,7 @@ import { LinkedAbortController } from '../linked-abort-controller.js';
 import type { Condition } from '../txn/condition.js';
 import { Candidates } from './candidates.js';
 import { deleteLatePuts, deleteUncertainPut } from './delete-late-puts.js';
+import { keyGone, whenGone } from './own-key.js';
 import { retryUntilAnswered, retryUntilRepaired } from './retry-until-answered.js';
 import { openSession, SESSION, type Session, type SessionOrTtl } from './session.js';
 import { WAIT_OPTIONS, type Wait, type WaitOptions, withWaitLimit } from './wait-limit.js';
@@ -38,6 +39,7 @@ interface CreatedKey {
 
 /** Time that a release may take. Afterwards it continues in the background. */
 const RELEASE_TIMEOUT_MS = 3_000;
+const VERIFY_TIMEOUT_MS = 3_000;
 
 /**
  * A key in a wait queue, attached to the lease of a session. All clients see the same order, that of the create
@@ -78,8 +80,9 @@ export class QueuedKey {
     return this.#created.existedBefore;
   }
 
-  /** Aborts when the key is released or its lease is lost. */
+  /** Aborts when the key is released or deleted, or its lease is lost. */
   get signal(): AbortSignal {
+    this.session.lease.tracked.endIfExpired();
     return this.#end.signal;
   }
 
@@ -96,14 +99,35 @@ export class QueuedKey {
     const wait: Wait<void> = async (signal, onMustWait) => {
       this.#created = await unlessAborted(this.#creation, signal);
       await strategy(this.#space, { blockers, own: this, signal }, onMustWait);
+      this.signal.throwIfAborted();
+      whenGone(this.#space, this, this.signal, (error) => this.#lose(error));
     };
     return withWaitLimit(this.#space.connection.calls, options, name, wait, this.signal);
+  }
+
+  /** Asks the clock and the cluster whether the key was held until this call. @returns why it was not */
+  async verify(): Promise<EtcdError | undefined> {
+    if (this.signal.aborted) return this.signal.reason;
+    const exists = await this.#space.get(this.key, { as: 'none', timeout: VERIFY_TIMEOUT_MS }).then(
+      (kv) => kv?.createRevision === this.createRevision,
+      // An outage must not fail work that has ended within its lease.
+      () => true,
+    );
+    if (exists) return undefined;
+    const error = keyGone(this.key);
+    this.#lose(error);
+    return error;
   }
 
   /** Deletes the key. Never throws, and takes at most 3 s; then it is retried until the session ends. Idempotent. */
   release(): Promise<void> {
     this.#release ??= this.#releaseKey();
     return this.#release;
+  }
+
+  #lose(error: EtcdError): void {
+    this.#end.abort(error);
+    void this.release();
   }
 
   async #create(value: string | Uint8Array): Promise<CreatedKey> {

@@ -1,5 +1,6 @@
 import { type AsyncClosable, messageOf, warnOnce } from '@kontiki/std';
 import { CALLBACK, checkOptions, checkProperties, FLAG, type KindsOf, NAME, required, SIGNAL } from '../arguments.js';
+import { unlessAborted } from '../cancellation.js';
 import { DURATION, type Duration, toMs } from '../duration.js';
 import { isRepairable, isTransient } from '../error-table.js';
 import { EtcdError, isEtcdError } from '../errors.js';
@@ -9,9 +10,11 @@ import { LinkedAbortController } from '../linked-abort-controller.js';
 import { Outage } from '../outage.js';
 import { type Codec, json } from '../typed/codec.js';
 import type { RangeCache } from '../watch/range-cache.js';
+import { repeatCheck } from './health-check.js';
 import { checkNamed } from './named.js';
+import { followKey } from './own-key.js';
 import { retryUntilAnswered } from './retry-until-answered.js';
-import { openSession } from './session.js';
+import { openSession, type Session } from './session.js';
 
 /** An instance of a service. */
 export interface Instance {
@@ -25,13 +28,16 @@ export interface Instance {
 export interface RegisterOptions {
   /** Time until an instance that has crashed is removed. Default 15 s. */
   readonly ttl?: Duration | undefined;
-  /** Health check. While it throws, the instance is not listed. */
+  /** Health check. While it throws or returns `false`, the instance is not listed. */
   readonly check?: (() => unknown) | undefined;
   /** Interval of the health check. Default 5 s. */
   readonly every?: Duration | undefined;
 }
 
 const REGISTER_OPTIONS: KindsOf<RegisterOptions> = { ttl: DURATION, check: CALLBACK, every: DURATION };
+/** Limits the writes if another program keeps deleting the key. */
+const RELIST_DELAY_MS = 100;
+const KEY_WARNING = 'KONTIKI_REGISTRATION_CHANGED';
 
 /** The format of etcd's client, so that its resolver can be used, too. */
 const instances: Codec<Instance> = /* @__PURE__ */ (() => {
@@ -46,7 +52,12 @@ const instances: Codec<Instance> = /* @__PURE__ */ (() => {
   };
 })();
 
-/** Keeps an instance listed while it is healthy. If a lease is lost, it is replaced. */
+/**
+ * Keeps an instance listed while it is healthy. If a lease is lost, it is replaced.
+ *
+ * Workers with the same address share one key, which belongs to the one whose lease it has. Each session replaces the
+ * key once, because it may be left by a crashed process. After that, it only creates an absent key or deletes its own.
+ */
 export class Registration implements AsyncClosable {
   readonly #space: Namespace;
   readonly #service: string;
@@ -54,7 +65,13 @@ export class Registration implements AsyncClosable {
   readonly #options: RegisterOptions;
   readonly #end: LinkedAbortController = new LinkedAbortController();
   readonly #running: Promise<void>;
-  #isListed = false;
+  readonly #key: string;
+  /** The session that has last found the instance listed. */
+  #listedIn: Session | undefined;
+  /** `undefined` until the first check has ended. */
+  #isHealthy: boolean | undefined;
+  /** Lets the session compare the key with the health again. */
+  #wake: () => void = () => {};
 
   /** @internal */
   constructor(
@@ -68,15 +85,18 @@ export class Registration implements AsyncClosable {
     this.#service = service;
     this.#instance = instance;
     this.#options = options;
-    this.#running = this.#run(onSettled).catch(onSettled);
+    this.#key = `${service}/${instance.address}`;
+    this.#running = this.#run(onSettled)
+      .catch(onSettled)
+      .finally(() => this.#end.abort(undefined));
   }
 
-  /** Whether the instance is listed, as far as the client knows. */
+  /** Whether the instance is healthy and listed, as far as the client knows. */
   get isListed(): boolean {
-    return this.#isListed;
+    return this.#listedIn?.signal.aborted === false;
   }
 
-  /** Removes the instance. Never throws. Idempotent. */
+  /** Removes the instance, unless another worker lists it. Does not wait for a check. Never throws. Idempotent. */
   async close(): Promise<void> {
     this.#end.abort(new EtcdError('CLOSED', 'the registration is closed'));
     await this.#running;
@@ -101,7 +121,19 @@ export class Registration implements AsyncClosable {
     // Until `register` has returned, its caller receives the error. No operator can repair invalid metadata.
     const isRetried = (error: unknown): error is EtcdError =>
       hasReturned ? isRepairable(error) && error.code !== 'INVALID_VALUE' : isTransient(error);
+    this.#startChecks();
     while (!end.aborted) await outage.retry(end, () => this.#withNewSession(onChecked), isRetried);
+  }
+
+  #startChecks(): void {
+    const { check, every = '5s' } = this.#options;
+    const onResult = (isHealthy: boolean): void => {
+      if (isHealthy !== this.#isHealthy) this.#wake();
+      this.#isHealthy = isHealthy;
+    };
+    if (check === undefined) return onResult(true);
+    const health = { subject: this.#key, check, everyMs: toMs(every, 'every') };
+    void repeatCheck(this.#space.connection.calls, health, this.#end.signal, onResult);
   }
 
   /** Resolves when the session is lost or the registration is closed. */
@@ -110,47 +142,60 @@ export class Registration implements AsyncClosable {
     await using session = await openSession(this.#space, { ttl: this.#options.ttl, signal: end });
     const sessionSignal = new LinkedAbortController(end, session.signal);
     try {
-      await this.#runSession(session.lease.id, sessionSignal.signal, onSettled);
+      await this.#runSession(session, sessionSignal.signal, onSettled);
     } catch (error) {
       // The server may report the end of the lease before a renewal does.
       if (isEtcdError(error, 'LEASE_NOT_FOUND')) this.#space.connection.calls.retries.report(error);
       else if (!sessionSignal.signal.aborted) throw error;
     } finally {
-      this.#isListed = false;
-      sessionSignal.unlink();
+      this.#listedIn = undefined;
+      sessionSignal.abort(undefined);
     }
   }
 
   /** Lists the instance while it is healthy, until the signal aborts. */
-  async #runSession(lease: bigint, signal: AbortSignal, onSettled: () => void): Promise<void> {
+  async #runSession(session: Session, signal: AbortSignal, onSettled: () => void): Promise<void> {
     const { calls } = this.#space.connection;
-    const { check, every = '5s' } = this.#options;
+    const key = this.#key;
+    const keys = this.#space.store<Instance | undefined, Instance>({ value: instances, onInvalid: () => undefined });
+    const read = () => keys.list({ start: key, end: `${key}\0`, signal }).all();
+    const onChange = (): void => this.#wake();
+    let isFollowing = false;
+    let hasWritten = false;
     for (;;) {
-      const isHealthy = check === undefined || (await isCheckPassing(check));
-      if (isHealthy !== this.#isListed) {
-        while (!(await retryUntilAnswered(calls, signal, () => this.#setListed(isHealthy, lease, signal))));
-        this.#isListed = isHealthy;
+      const changed = new Promise<void>((resolve) => {
+        this.#wake = resolve;
+      });
+      const {
+        kvs: [kv],
+        revision,
+      } = await retryUntilAnswered(calls, signal, read);
+      if (!isFollowing) void followKey(this.#space, { key, revision, signal }, onChange);
+      isFollowing = true;
+      const isHealthy = this.#isHealthy;
+      const isOwn = kv?.lease === session.lease.id;
+      const isValid = kv?.value?.address === this.#instance.address;
+      const wasDeleted = isHealthy && kv === undefined && this.#listedIn !== undefined;
+      hasWritten ||= isOwn;
+      this.#listedIn = isValid && (isHealthy || isOwn) ? session : undefined;
+      if (isHealthy ? kv === undefined || !hasWritten : isOwn) {
+        if (wasDeleted) await calls.sleep(RELIST_DELAY_MS, signal);
+        // Requires the revision that was read, so that a late attempt cannot replace or delete another worker's key.
+        const change = this.#space
+          .txn()
+          .if(() => [keys.when.mod(key).eq(kv?.modRevision ?? 0)])
+          .then(() => [isHealthy ? keys.op.put(key, this.#instance, { lease: session.lease }) : keys.op.delete(key)]);
+        const { succeeded } = await retryUntilAnswered(calls, signal, () => change.commit({ signal }));
+        hasWritten ||= succeeded;
+        if (!isHealthy) this.#listedIn = undefined;
+        if (succeeded && wasDeleted) warnOfDeletion(key);
+        continue;
       }
-      onSettled();
-      if (check === undefined) return await untilAborted(signal);
-      await calls.sleep(toMs(every, 'every'), signal);
+      if (isHealthy && !isValid)
+        warnOnce(KEY_WARNING, `${key} is not listed, because its value was replaced: delete that key`);
+      if (isHealthy !== undefined) onSettled();
+      await unlessAborted(changed, signal);
     }
-  }
-
-  /**
-   * Adds or removes the instance. Requires the current revision, so that a late attempt has no effect.
-   *
-   * @returns false if the key was changed concurrently
-   */
-  async #setListed(isHealthy: boolean, lease: bigint, signal: AbortSignal): Promise<boolean> {
-    const store = this.#space.store({ value: instances });
-    const key = `${this.#service}/${this.#instance.address}`;
-    const before = await store.get(key, { as: 'none', signal });
-    const change = this.#space
-      .txn()
-      .if(() => [store.when.mod(key).eq(before?.modRevision ?? 0)])
-      .then(() => [isHealthy ? store.op.put(key, this.#instance, { lease }) : store.op.delete(key)]);
-    return (await change.commit({ signal })).succeeded;
   }
 }
 
@@ -206,19 +251,7 @@ export async function discover(
   return listed.replica({ prefix: '' }, { includes, recover, signal });
 }
 
-async function isCheckPassing(check: () => unknown): Promise<boolean> {
-  try {
-    await check();
-    return true;
-  } catch {
-    // Unhealthy.
-    return false;
-  }
-}
-
-function untilAborted(signal: AbortSignal): Promise<void> {
-  return new Promise((resolve) => {
-    if (signal.aborted) resolve();
-    else signal.addEventListener('abort', () => resolve(), { once: true });
-  });
+function warnOfDeletion(key: string): void {
+  const problem = `${key} was created again: it was deleted, or another worker with this address has stopped`;
+  warnOnce(KEY_WARNING, `${problem}. To remove the instance, close all its registrations`);
 }

@@ -42,12 +42,13 @@ export class Session implements AsyncClosable {
    * Aborts when nothing held by the session is reliable any more: with `LEASE_LOST`, or with `CLOSED` after `close`.
    */
   get signal(): AbortSignal {
+    this.lease.tracked.endIfExpired();
     return this.#end.signal;
   }
 
   /** Releases everything. Never throws, and takes at most 3 s: without a server, the lease expires. Idempotent. */
   async close(): Promise<void> {
-    if (this.signal.aborted) return;
+    if (this.#end.signal.aborted) return;
     this.#end.abort(new EtcdError('CLOSED', 'the session is closed'));
     await this.lease[Symbol.asyncDispose]();
   }

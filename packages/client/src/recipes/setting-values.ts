@@ -5,11 +5,16 @@
  */
 import { type Codec, json } from '../typed/codec.js';
 import { outputOf, pathOf, resultOf, type StandardResult, type StandardSchema } from '../typed/standard-schema.js';
+import { inputOf, type SettingType, withDefaults } from './setting-defaults.js';
+import { copyOf, isPlainObject, startsWith, typeOf, valueAt, withField } from './setting-fields.js';
 
-interface SettingType {
-  readonly schema?: StandardSchema<unknown, unknown> | undefined;
-  readonly default: unknown;
+/** A setting, and the input of its schema to which the stored keys are added. */
+interface Decoding extends SettingType {
+  readonly input: unknown;
 }
+
+/** The output of the schema, and its input. */
+type Attempt = StandardResult<unknown> & { readonly input?: unknown };
 
 /** One stored key. */
 interface Field {
@@ -28,47 +33,34 @@ const UTF8 = new TextDecoder('utf-8', { fatal: true });
 
 /** Decodes the setting's own key. @throws if it is invalid */
 export function decodeSetting(setting: SettingType, bytes: Uint8Array): unknown {
-  return decode(setting, [fieldOf(setting, [], bytes)]);
+  return decode({ ...setting, input: undefined }, [fieldOf(setting, [], bytes)]).value;
 }
 
 /** Whether the keys below the setting's name are its fields. */
 export function hasFields({ schema, default: like }: SettingType): boolean {
   if (like === undefined || like === null) return schema !== undefined;
-  return typeOf(like) === 'object' && Object.getPrototypeOf(like) === Object.prototype;
+  return isPlainObject(like);
 }
 
 /** The default with some fields replaced. @param stored  by their path, such as `ca/file` */
 export function decodeFields(setting: SettingType, stored: ReadonlyMap<string, Uint8Array>): unknown {
   const fields = [...stored.keys()].sort().map((path) => fieldOf(setting, path.split('/'), stored.get(path)!));
-  return decode(setting, fields);
+  const { input, value } = decode({ ...setting, input: inputOf(setting) }, fields);
+  return withDefaults(setting, { input, output: value, stored: fields.map(({ path }) => path) });
 }
 
 export function codecOf(setting: SettingType): Codec<unknown> {
   return json(schemaOf(setting));
 }
 
-/** Whether observers need not be told of a change. A schema can produce values that JSON does not have. */
-export function isSameValue(a: unknown, b: unknown): boolean {
-  const replacer = (_: string, part: unknown): unknown => {
-    if (part instanceof Set || part instanceof Map) return [...part];
-    return typeof part === 'bigint' || part instanceof RegExp ? String(part) : part;
-  };
-  try {
-    return a === b || JSON.stringify(a, replacer) === JSON.stringify(b, replacer);
-  } catch {
-    // Values with cycles count as different.
-    return false;
-  }
-}
-
 /** Finds readings of the fields that the schema accepts. */
-function decode(setting: SettingType, fields: readonly Field[]): unknown {
+function decode(setting: Decoding, fields: readonly Field[]): { readonly value: unknown; readonly input?: unknown } {
   const preferred = new Map(fields.map((field) => [field, field.readings[0]]));
   const first = attempt(setting, preferred);
-  if (first.issues === undefined) return first.value;
+  if (first.issues === undefined) return first;
 
   const ambiguous = fields.filter(({ readings }) => readings.length > 1);
-  const attemptOthers = (others: readonly Field[]): StandardResult<unknown> =>
+  const attemptOthers = (others: readonly Field[]): Attempt =>
     attempt(setting, new Map([...preferred, ...others.map((field) => [field, field.readings[1]] as const)]));
   // Most schemas name the fields that they reject, though some only one at a time.
   const named: Field[] = [];
@@ -79,7 +71,7 @@ function decode(setting: SettingType, fields: readonly Field[]): unknown {
     if (next.length === 0) break;
     named.push(...next);
     const result = attemptOthers(named);
-    if (result.issues === undefined) return result.value;
+    if (result.issues === undefined) return result;
     issues = result.issues;
   }
   const suspects = ambiguous.filter(
@@ -88,16 +80,21 @@ function decode(setting: SettingType, fields: readonly Field[]): unknown {
   );
   for (let bits = 1; bits < Math.min(2 ** suspects.length, MAX_COMBINATIONS); bits++) {
     const result = attemptOthers([...named, ...suspects.filter((_, i) => Math.floor(bits / 2 ** i) % 2 === 1)]);
-    if (result.issues === undefined) return result.value;
+    if (result.issues === undefined) return result;
   }
   // For a number that is too large, "it is no number" would be the wrong reason.
   const unsolved = new Set(issues.map((issue) => pathOf(issue).join('/')));
   const reasons = first.issues.filter((issue) => unsolved.has(pathOf(issue).join('/')));
-  return outputOf({ issues: reasons.length > 0 ? reasons : issues });
+  const explained = (reasons.length > 0 ? reasons : issues).map((issue) => {
+    const path = pathOf(issue);
+    const isStored = fields.some((field) => startsWith(path, field.path) || startsWith(field.path, path));
+    return isStored ? issue : { path, message: `${issue.message} (store this field too)` };
+  });
+  return outputOf({ issues: explained });
 }
 
 /** Validates one reading of each field. */
-function attempt(setting: SettingType, readings: ReadonlyMap<Field, unknown>): StandardResult<unknown> {
+function attempt(setting: Decoding, readings: ReadonlyMap<Field, unknown>): Attempt {
   const result = validateWith(setting, readings);
   if (result.issues !== undefined) return result;
   // A schema that coerces would read "False" as true, and an empty text as 0. One that takes only strings parses them.
@@ -113,11 +110,11 @@ function attempt(setting: SettingType, readings: ReadonlyMap<Field, unknown>): S
   return result;
 }
 
-function validateWith(setting: SettingType, readings: ReadonlyMap<Field, unknown>): StandardResult<unknown> {
-  let value = setting.default;
-  for (const [{ path }, reading] of readings) value = withField(value, path, reading);
-  // The schema gets the fields of the default in their stored form too, and cannot change the original.
-  return resultOf(schemaOf(setting), JSON.parse(JSON.stringify(value)));
+function validateWith(setting: Decoding, readings: ReadonlyMap<Field, unknown>): Attempt {
+  let { input } = setting;
+  for (const [{ path }, reading] of readings) input = withField(input, path, reading);
+  const result = resultOf(schemaOf(setting), copyOf(input));
+  return result.issues === undefined ? { value: result.value, input } : result;
 }
 
 /** @throws if the bytes have no reading */
@@ -154,19 +151,6 @@ function readingsOf(text: string, like: unknown, hasSchema: boolean): unknown[] 
   return isNumberOrBoolean(parsed) || mayLookLikeJson ? [parsed, text] : [parsed];
 }
 
-function withField(whole: unknown, [name, ...rest]: readonly string[], value: unknown): unknown {
-  if (name === undefined) return value;
-  if (typeOf(whole ?? {}) !== 'object') throw new TypeError(`a value of type ${typeOf(whole)} has no field ${name}`);
-  const fields = new Map(Object.entries(whole ?? {}));
-  return Object.fromEntries(fields.set(name, withField(fields.get(name), rest, value)));
-}
-
-function valueAt(whole: unknown, [name, ...rest]: readonly string[]): unknown {
-  if (name === undefined) return whole;
-  const hasField = typeOf(whole) === 'object' && Object.hasOwn(whole as object, name);
-  return hasField ? valueAt((whole as Record<string, unknown>)[name], rest) : undefined;
-}
-
 function schemaOf({ schema, default: like }: SettingType): StandardSchema {
   const validate = (value: unknown): StandardResult<unknown> =>
     suits(like, value) ? { value } : { issues: [{ message: `it is no ${typeOf(like)}` }] };
@@ -179,10 +163,4 @@ function suits(like: unknown, value: unknown): boolean {
 
 function isNumberOrBoolean(value: unknown): boolean {
   return typeof value === 'number' || typeof value === 'boolean';
-}
-
-/** Like `typeof`, which does not tell `null` and arrays from other objects. */
-function typeOf(value: unknown): string {
-  if (value === null) return 'null';
-  return Array.isArray(value) ? 'array' : typeof value;
 }

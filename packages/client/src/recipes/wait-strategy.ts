@@ -1,11 +1,11 @@
 import { toLatin1 } from '@kontiki/std';
-import { EtcdError } from '../errors.js';
 import { historyChanged } from '../history.js';
 import type { Key, Range } from '../key.js';
 import type { Namespace } from '../kv/namespace.js';
 import type { Store } from '../kv/store.js';
 import type { Condition } from '../txn/condition.js';
 import type { Candidates } from './candidates.js';
+import { keyGone } from './own-key.js';
 import { retryUntilAnswered } from './retry-until-answered.js';
 
 /** A key that waits for older ones. */
@@ -98,9 +98,7 @@ async function olderKeys(
     .if(() => [own.exists])
     .then(() => [blockers.store.op.get({ prefix: '' }, { limit, maxCreateRevision, sort: ['create', order] })]);
   const result = await retryUntilAnswered(space.connection.calls, signal, () => read.commit({ signal }));
-  if (!result.succeeded) {
-    throw new EtcdError('LEASE_LOST', `${own.key} is gone: its lease has ended, or it was deleted`);
-  }
+  if (!result.succeeded) throw keyGone(own.key);
   const { kvs, more } = result.results[0];
   return { kvs, more, revision: result.revision };
 }

@@ -1,9 +1,10 @@
 import { CALLBACK, check, checkOptions, type KindsOf, SIGNAL, TEXT } from '../arguments.js';
 import { canceled } from '../cancellation.js';
 import { DURATION, type Duration } from '../duration.js';
-import { isEtcdError } from '../errors.js';
+import { type EtcdError, isEtcdError } from '../errors.js';
 import type { Namespace } from '../kv/namespace.js';
 import { LinkedAbortController } from '../linked-abort-controller.js';
+import { Outage } from '../outage.js';
 import { election, type Leadership } from './election.js';
 import { checkNamed } from './named.js';
 import { retryUntilAnswered } from './retry-until-answered.js';
@@ -40,6 +41,7 @@ export async function whileLeader<T>(
   const { value = '', ttl, signal } = options;
   const candidates = election(client, name);
   const end = new LinkedAbortController(signal);
+  const outage = new Outage(client.connection.calls, `finish the task of ${name} as its leader`);
   try {
     for (;;) {
       const leadership = await retryUntilAnswered(client.connection.calls, end.signal, () =>
@@ -52,9 +54,13 @@ export async function whileLeader<T>(
       );
       if (leadership === undefined) continue;
       const term = new LinkedAbortController(signal, leadership.signal);
+      let unnoticedLoss: EtcdError | undefined;
       try {
         const result = await task(term.signal, leadership);
-        if (!term.signal.aborted) return result;
+        if (!term.signal.aborted) {
+          unnoticedLoss = await leadership.queuedKey.verify();
+          if (unnoticedLoss === undefined) return result;
+        }
       } catch (error) {
         // Errors after the signal has aborted are expected.
         if (!term.signal.aborted) throw error;
@@ -63,6 +69,8 @@ export async function whileLeader<T>(
         await leadership.resign();
       }
       if (signal?.aborted) throw canceled(signal);
+      // The task itself may be the cause, and then loses every term.
+      if (unnoticedLoss !== undefined) await outage.retryAfter(unnoticedLoss, end.signal);
     }
   } finally {
     end.unlink();

@@ -6,7 +6,7 @@ import { checkOptions } from '../arguments.js';
 import { CallExecutor } from '../call-executor.js';
 import type { CommonOptions } from '../common-options.js';
 import { toMs } from '../duration.js';
-import { endpointOf } from '../endpoint.js';
+import { endpointOf, splitEndpoints } from '../endpoint.js';
 import { EndpointPool } from '../endpoint-pool.js';
 import { EtcdError } from '../errors.js';
 import { KeyPrefix } from '../key.js';
@@ -29,7 +29,7 @@ export class WebClient extends Namespace implements AsyncClosable {
     const { endpoints, auth, timeout = 5_000, retry = {}, ordering, observers = [] } = options;
     checkOptions(retry, RETRY_OPTIONS, 'retry');
     if (auth !== undefined) checkOptions(auth, CREDENTIALS, 'auth');
-    const urls = [...new Set([endpoints].flat().map((url) => endpointOf(url, false).url))];
+    const urls = [...new Set(splitEndpoints(endpoints).map((url) => endpointOf(url, false).url))];
     const calls = new CallExecutor(new EndpointPool(urls, (url) => connectGateway({ url })), auth, {
       clock: refClock,
       random: webRandom,
@@ -41,7 +41,7 @@ export class WebClient extends Namespace implements AsyncClosable {
       isMonotonic: ordering === 'monotonic',
       observers,
     });
-    const connection = { calls, watches: new WatchStream(calls), leases: new LeaseStream(calls) };
+    const connection = { calls, watches: new WatchStream(calls), leases: new LeaseStream(calls), hasFewWatches: true };
     super(connection, new Format(new KeyPrefix('', 'text'), text, 'throw'));
   }
 

@@ -24,6 +24,7 @@ export interface Candidate {
 export interface Held {
   readonly key: Uint8Array;
   readonly createRevision: number;
+  /** Aborts when the lease is lost. Reading this property checks its deadline. */
   readonly lost: AbortSignal;
 }
 
@@ -46,7 +47,21 @@ export async function whileHolding(
   lost.addEventListener('abort', warn);
   try {
     const candidate = { name: toBytes(name), value: toBytes(value), lease };
-    await use({ ...(await waitForMutex(client, candidate, interrupted).catch(fail)), lost });
+    const { key, createRevision, gone } = await waitForMutex(client, candidate, interrupted).catch(fail);
+    // As with etcdctl, only the lease ends the command: a script may delete its key to release the lock early.
+    gone.addEventListener('abort', () => {
+      if (!lost.aborted)
+        log.warn('the key was deleted, so another process may hold it; revoke the lease to stop this one', {
+          lease: ID.toString(16),
+        });
+    });
+    await use({
+      key,
+      createRevision,
+      get lost() {
+        return lease.signal;
+      },
+    });
   } finally {
     lost.removeEventListener('abort', warn);
     // After a loss, the exit must not wait for a server.

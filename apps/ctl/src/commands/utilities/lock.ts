@@ -27,7 +27,7 @@ export const lock: Run = async (invocation) => {
       const code = await host.execute(command, env, { stop: { signal: lost, graceMs } }).catch((error: Error) => {
         throw new Exit(ExitCode.Error, error.message);
       });
-      checkKept(lost);
+      checkKept(held.lost);
       if (code !== 0) throw new Exit(code, `exit status ${code}`);
     }).finally(stop);
   });

@@ -1,0 +1,48 @@
+import { warnOnce } from '@kontiki/std';
+import type { CallExecutor } from '../call-executor.js';
+import { LinkedAbortController } from '../linked-abort-controller.js';
+
+/** A check is overdue after its interval, but not earlier than this. */
+const MIN_OVERDUE_MS = 1_000;
+
+/** The health check of a registration. */
+export interface HealthCheck {
+  /** The instance and its service, for the warning. */
+  readonly subject: string;
+  readonly check: () => unknown;
+  readonly everyMs: number;
+}
+
+/** Runs one check at a time until the signal aborts or the client is closed. Never throws, but hangs with the check. */
+export async function repeatCheck(
+  calls: CallExecutor,
+  { subject, check, everyMs }: HealthCheck,
+  signal: AbortSignal,
+  onResult: (isHealthy: boolean) => void,
+): Promise<void> {
+  const warn = (): void => {
+    const problem = `the check of ${subject} is overdue, and the instance stays listed or unlisted until it ends`;
+    warnOnce('KONTIKI_CHECK_OVERDUE', `${problem}. Give the check a timeout that is shorter than the option every`);
+  };
+  const hasPassed = (ms: number, end: AbortSignal): Promise<boolean> =>
+    calls.sleep(ms, end).then(
+      () => true,
+      () => false,
+    );
+  do {
+    const running = new LinkedAbortController(signal);
+    void hasPassed(Math.max(everyMs, MIN_OVERDUE_MS), running.signal).then((isOverdue) => isOverdue && warn());
+    const isHealthy = await isPassing(check);
+    running.abort(undefined);
+    onResult(isHealthy);
+  } while (!signal.aborted && (await hasPassed(everyMs, signal)));
+}
+
+async function isPassing(check: () => unknown): Promise<boolean> {
+  try {
+    return (await check()) !== false;
+  } catch {
+    // Unhealthy.
+    return false;
+  }
+}

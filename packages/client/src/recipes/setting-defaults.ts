@@ -1,0 +1,120 @@
+/*
+ * A default is an output value, and is never converted. But a schema validates only whole objects, so the fields of the
+ * default stand in for those that are not stored, and are put back afterwards.
+ */
+import { pathOf, type StandardResult, type StandardSchema } from '../typed/standard-schema.js';
+import {
+  copyOf,
+  isPlainObject,
+  isSameValue,
+  leavesOf,
+  startsWith,
+  valueAt,
+  withField,
+  withoutField,
+} from './setting-fields.js';
+
+export interface SettingType {
+  readonly schema?: StandardSchema<unknown, unknown> | undefined;
+  readonly default: unknown;
+}
+
+export interface CompletedDefault {
+  readonly value: unknown;
+  /** Completes "the default …" if it may still lack fields. */
+  readonly problem?: string | undefined;
+}
+
+type Path = readonly string[];
+
+/** Adds the fields that the default lacks and the schema supplies. Never throws. */
+export function completeDefault(setting: SettingType): CompletedDefault {
+  const { schema, default: value } = setting;
+  if (schema === undefined || !isPlainObject(value)) return { value };
+  const result = tryValidate(schema, inputOf(setting));
+  if (result.issues === undefined) return { value: withMissing(value, result.value) };
+  const paths = result.issues.map(pathOf);
+  const missing = paths
+    .filter((path) => isPlainObject(valueAt(value, path.slice(0, -1))) && valueAt(value, path) === undefined)
+    .map((path) => path.join('.'));
+  if (missing.length > 0) return { value, problem: `lacks ${missing.join(', ')}` };
+  const isRejectedAsWhole = paths.some((path) => path.length === 0);
+  return { value, problem: isRejectedAsWhole ? 'is rejected by the schema, and may lack fields' : undefined };
+}
+
+/** The default as an input. Each field is in its JSON form; if the schema rejects that, as it is; or else left out. */
+export function inputOf({ schema, default: like }: SettingType): unknown {
+  if (schema === undefined) return like;
+  const leaves = leavesOf(like);
+  let input = leaves.reduce((whole, path) => withField(whole, path, jsonFormOf(valueAt(like, path))), like);
+  const rejections = new Map<Path, number>();
+  for (;;) {
+    const rejected = (tryValidate(schema, input).issues ?? []).map(pathOf);
+    const next = leaves.filter((leaf) => {
+      const count = rejections.get(leaf) ?? 0;
+      // A field is left out only if an issue names it.
+      return count < 2 && rejected.some((path) => startsWith(path, leaf) || (count === 0 && startsWith(leaf, path)));
+    });
+    if (next.length === 0) return input;
+    for (const leaf of next) {
+      input = rejections.has(leaf) ? withoutField(input, leaf) : withField(input, leaf, valueAt(like, leaf));
+      rejections.set(leaf, (rejections.get(leaf) ?? 0) + 1);
+    }
+  }
+}
+
+/** Puts back the fields of the default that are not stored, except those that the schema computes from others. */
+export function withDefaults(
+  { schema, default: like }: SettingType,
+  { input, output, stored }: { readonly input: unknown; readonly output: unknown; readonly stored: readonly Path[] },
+): unknown {
+  if (schema === undefined) return output;
+  const isRead = (path: Path): boolean =>
+    [withoutField(input, path), withField(input, path, null)].some((other) => {
+      const result = tryValidate(schema, other);
+      return result.issues !== undefined || !isSameValue(valueAt(result.value, path), valueAt(output, path));
+    });
+  const isConverted = (path: Path): boolean => {
+    const [own, found] = [valueAt(like, path), valueAt(output, path)];
+    if (own === undefined || own === found || isPlainObject(own)) return false;
+    if (stored.some((other) => startsWith(path, other) || startsWith(other, path))) return false;
+    if (!path.every((_, depth) => isPlainObject(valueAt(output, path.slice(0, depth))))) return false;
+    return valueAt(input, path) === undefined || (found !== undefined && isRead(path));
+  };
+  return leavesOf(like)
+    .filter(isConverted)
+    .reduce((whole, path) => withField(whole, path, valueAt(like, path)), output);
+}
+
+/** @returns `own` itself if it lacks nothing */
+function withMissing(own: unknown, complete: unknown): unknown {
+  if (own === undefined) return complete;
+  if (!isPlainObject(own) || !isPlainObject(complete)) return own;
+  return Object.entries(complete).reduce<unknown>((whole, [name, field]) => {
+    const before = valueAt(own, [name]);
+    const after = withMissing(before, field);
+    return Object.is(before, after) ? whole : withField(whole, [name], after);
+  }, own);
+}
+
+function jsonFormOf(value: unknown): unknown {
+  try {
+    return typeof value === 'bigint' ? String(value) : JSON.parse(JSON.stringify(value));
+  } catch {
+    // It has none.
+    return value;
+  }
+}
+
+/** For inputs that nobody has stored, and that must not end the program. */
+function tryValidate(schema: StandardSchema<unknown, unknown>, input: unknown): StandardResult<unknown> {
+  try {
+    const result = schema['~standard'].validate(copyOf(input));
+    if (!(result instanceof Promise)) return result;
+    // zod returns a rejected promise if a conversion throws.
+    result.catch(() => undefined);
+  } catch {
+    // Counts as a rejection.
+  }
+  return { issues: [{ message: 'the schema has failed' }] };
+}
