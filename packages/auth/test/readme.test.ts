@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { AuthErrorCode } from '../src/index.js';
 
-const readme = readFileSync(new URL('../README.md', import.meta.url), 'utf8');
+const reference = readFileSync(new URL('../docs/reference.md', import.meta.url), 'utf8');
 
-describe('the README', () => {
+describe('the reference', () => {
   it('has a line for every error code', () => {
     const codes: Record<AuthErrorCode, true> = {
       ROOT_USER_MISSING: true,
@@ -26,6 +26,6 @@ describe('the README', () => {
       OLD_REVISION: true,
       DENIED: true,
     };
-    for (const each of Object.keys(codes)) expect(readme).toMatch(new RegExp(`\\n\\| \`${each}\` +\\|`));
+    for (const each of Object.keys(codes)) expect(reference).toMatch(new RegExp(`\\n\\| \`${each}\` +\\|`));
   });
 });

@@ -6,8 +6,10 @@ import { client } from './guides/client.js';
 const read = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
 /** Tested by the server, which has `etcd3`. */
 const ELSEWHERE = 'from-etcd3.md';
+/** These have fragments, and no whole programs. */
+const REFERENCE = ['connecting.md', 'reference.md'];
 const guides = readdirSync(new URL('../docs', import.meta.url))
-  .filter((file) => file !== ELSEWHERE)
+  .filter((file) => file !== ELSEWHERE && !REFERENCE.includes(file))
   .map((file) => file.replace(/\.md$/, ''));
 /** Imports that the guide explains in its text. */
 const GIVEN = /^import .* from '\.\.\/client\.js';\n/m;

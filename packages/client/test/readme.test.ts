@@ -3,10 +3,10 @@ import { expect, it } from 'vitest';
 
 const read = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
 
-it('the README documents each error code', () => {
+it('the docs explain each error code', () => {
   const [, type = ''] = /export type EtcdErrorCode =([^;]+);/.exec(read('../src/errors.ts')) ?? [];
   const codes = [...type.matchAll(/'(\w+)'/g)].map(([, code]) => code);
   expect(codes.length).toBeGreaterThan(20);
-  const documented = [...read('../README.md').matchAll(/^\| `([A-Z_]+)` /gm)].map(([, code]) => code);
+  const documented = [...read('../docs/errors.md').matchAll(/^\| `([A-Z_]+)` /gm)].map(([, code]) => code);
   expect(documented).toEqual(codes);
 });

@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { LeaseErrorCode } from '../src/index.js';
 
-const readme = readFileSync(new URL('../README.md', import.meta.url), 'utf8');
+const reference = readFileSync(new URL('../docs/reference.md', import.meta.url), 'utf8');
 
-describe('the README', () => {
+describe('the reference', () => {
   it('has a line for every error code', () => {
     const codes: Record<LeaseErrorCode, true> = {
       INVALID_ID: true,
@@ -14,6 +14,6 @@ describe('the README', () => {
       NOT_PRIMARY: true,
       EXPIRED: true,
     };
-    for (const each of Object.keys(codes)) expect(readme).toMatch(new RegExp(`\\n\\| \`${each}\` +\\|`));
+    for (const each of Object.keys(codes)) expect(reference).toMatch(new RegExp(`\\n\\| \`${each}\` +\\|`));
   });
 });

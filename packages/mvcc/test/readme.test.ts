@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { MvccErrorCode } from '../src/index.js';
 
-const readme = readFileSync(new URL('../README.md', import.meta.url), 'utf8');
+const reference = readFileSync(new URL('../docs/reference.md', import.meta.url), 'utf8');
 
-describe('the README', () => {
+describe('the reference', () => {
   it('has a line for every error code', () => {
     const codes: Record<MvccErrorCode, true> = {
       COMPACTED: true,
@@ -17,7 +17,7 @@ describe('the README', () => {
       POISONED: true,
       CLOSED: true,
     };
-    const documented = [...readme.matchAll(/\n\| `([A-Z_]+)` +\|/g)].map(([, code]) => code);
+    const documented = [...reference.matchAll(/\n\| `([A-Z_]+)` +\|/g)].map(([, code]) => code);
     expect(documented.toSorted()).toEqual(Object.keys(codes).toSorted());
   });
 });

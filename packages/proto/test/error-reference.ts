@@ -136,7 +136,7 @@ export function errorReference(): string {
     '[Troubleshooting](../troubleshooting.md).',
     '',
     'Messages and codes match etcd, because client libraries depend on them. `@kontiki/client` adds',
-    '[its own codes](../../packages/client/README.md#errors), which also say whether a call can be retried.',
+    '[its own codes](../../packages/client/docs/errors.md#codes), which also say whether a call can be retried.',
     '',
     'Kontiki also has errors that etcd lacks, such as `the member is at its memory budget`. See',
     '[Memory](overload.md#memory) and [Large responses](overload.md#large-responses).',

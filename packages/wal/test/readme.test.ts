@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { WalErrorCode } from '@kontiki/wal';
 import { expect, it } from 'vitest';
 
-const readme = readFileSync(new URL('../README.md', import.meta.url), 'utf8');
+const reference = readFileSync(new URL('../docs/reference.md', import.meta.url), 'utf8');
 
 it('names every error code', () => {
   const codes: Record<WalErrorCode, true> = {
@@ -13,6 +13,6 @@ it('names every error code', () => {
     WAL_POISONED: true,
     WAL_CLOSED: true,
   };
-  const documented = [...readme.matchAll(/^- `(WAL_\w+)`:/gm)].map(([, code]) => code);
+  const documented = [...reference.matchAll(/^- `(WAL_\w+)`:/gm)].map(([, code]) => code);
   expect(documented.sort()).toEqual(Object.keys(codes).sort());
 });

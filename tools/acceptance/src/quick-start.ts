@@ -33,3 +33,11 @@ export function parseQuickStart(name: string, path: string): QuickStart {
   const installs = found['packages']!.split(' ').filter((word) => !word.startsWith('-'));
   return { name, installs, code: found['code']!, output: found['output']! };
 }
+
+/** The further examples of a package's README. Each must be a whole ES module. */
+export function readTasks(name: string): readonly Pick<QuickStart, 'name' | 'code' | 'output'>[] {
+  const readme = readFileSync(join(repositoryRoot, 'packages', name, 'README.md'), 'utf8');
+  return [...readme.matchAll(/```[jt]s\n([\s\S]*?)```\n(?:\n```text\n([\s\S]*?)```)?/g)]
+    .map(([, code, output = ''], n) => ({ name: `${name}-${n}`, code: code!, output }))
+    .slice(1);
+}

@@ -11,10 +11,11 @@ import { compile } from '../../src/compile.js';
 import { MODULE_TYPES, run, writeExamples } from '../../src/examples.js';
 import { Installation } from '../../src/installation.js';
 import { checkRuntime } from '../../src/matrix/checks.js';
-import { readQuickStart } from '../../src/quick-start.js';
+import { readQuickStart, readTasks } from '../../src/quick-start.js';
 
 const names = publishedLibraries();
 const examples = names.map(readQuickStart);
+const tasks = ['auth', 'client', 'lease', 'mvcc', 'wal'].flatMap(readTasks);
 
 describe('installed packages', () => {
   let installed: Installation;
@@ -24,6 +25,12 @@ describe('installed packages', () => {
     installed = Installation.make(...names.map((name) => `@kontiki/${name}`));
     server = await ServerProcess.start({ kind: 'kontiki' });
     await writeExamples(installed.folder, examples, server.clientUrl);
+    for (const { name, code } of tasks) {
+      writeFileSync(
+        join(installed.folder, 'module', `${name}.ts`),
+        code.replaceAll('http://127.0.0.1:2379', server.clientUrl),
+      );
+    }
   }, 300_000);
   afterAll(async () => {
     await server?.dispose();
@@ -60,6 +67,10 @@ describe('installed packages', () => {
     expect(Object.fromEntries(await Promise.all(printed))).toEqual(
       Object.fromEntries(examples.map(({ name, output }) => [name, output])),
     );
+  });
+
+  it.each(tasks)('print what the further example $name says', async ({ name, output }) => {
+    expect(await run(process.execPath, [`${name}.js`], join(installed.folder, 'module'))).toBe(output);
   });
 
   describe('the client', () => {
