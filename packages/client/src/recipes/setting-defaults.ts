@@ -2,7 +2,7 @@
  * A default is an output value, and is never converted. But a schema validates only whole objects, so the fields of the
  * default stand in for those that are not stored, and are put back afterwards.
  */
-import { pathOf, type StandardResult, type StandardSchema } from '../typed/standard-schema.js';
+import { pathOf, resultOf, type StandardResult, type StandardSchema } from '../typed/standard-schema.js';
 import {
   copyOf,
   isPlainObject,
@@ -109,12 +109,8 @@ function jsonFormOf(value: unknown): unknown {
 /** For inputs that nobody has stored, and that must not end the program. */
 function tryValidate(schema: StandardSchema<unknown, unknown>, input: unknown): StandardResult<unknown> {
   try {
-    const result = schema['~standard'].validate(copyOf(input));
-    if (!(result instanceof Promise)) return result;
-    // zod returns a rejected promise if a conversion throws.
-    result.catch(() => undefined);
+    return resultOf(schema, copyOf(input));
   } catch {
-    // Counts as a rejection.
+    return { issues: [{ message: 'the schema has failed' }] };
   }
-  return { issues: [{ message: 'the schema has failed' }] };
 }

@@ -33,8 +33,12 @@ export function validate<Out>(schema: StandardSchema<unknown, Out>, value: unkno
 /** @throws TypeError if the schema is asynchronous */
 export function resultOf<Out>(schema: StandardSchema<unknown, Out>, value: unknown): StandardResult<Out> {
   const result = schema['~standard'].validate(value);
-  if (result instanceof Promise) throw new TypeError('the schema validates asynchronously, a codec can not wait');
-  return result;
+  if (!(result instanceof Promise)) return result;
+  // zod returns a rejected promise if a conversion throws, which must not end the process.
+  result.catch(() => undefined);
+  throw new TypeError(
+    'the schema validates asynchronously, a codec can not wait; or one of its conversions has thrown',
+  );
 }
 
 /** @throws TypeError with all issues and their paths */

@@ -93,3 +93,13 @@ it('deleted keys do not use up the warnings of unknown ones', async () => {
   await pass();
   expect(warnings.at(-1)).toContain('app/50 ');
 });
+
+it('a schema that returns a rejected promise does not end the process', async () => {
+  const warnings = recordWarnings();
+  const validate = () => Promise.reject(new Error('invalid URL'));
+  const schema = { '~standard': { version: 1, vendor: 'test', validate } } as const;
+  await client.put('app/db/url', 'x');
+  await configuration(client, 'app', { db: { schema, default: {} } });
+  await pass();
+  expect(warnings.join()).toContain('uses its default');
+});

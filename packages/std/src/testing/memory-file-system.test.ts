@@ -148,7 +148,7 @@ describe('MemoryFileSystem', () => {
 });
 
 describe.each(['powerCut', 'restart'] as const)('an operation that runs at a %s', (end) => {
-  const OPERATIONS: Record<string, (disk: FileSystem, file: File) => Promise<unknown>> = {
+  const OPERATIONS: Record<string, (disk: FileSystem, file: File) => unknown> = {
     datasync: (_, file) => file.datasync(),
     write: (_, file) => file.write([bytes('late')], 0),
     truncate: (_, file) => file.truncate(0),
