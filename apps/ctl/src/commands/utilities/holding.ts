@@ -51,7 +51,7 @@ export async function whileHolding(
     // As with etcdctl, only the lease ends the command: a script may delete its key to release the lock early.
     gone.addEventListener('abort', () => {
       if (!lost.aborted)
-        log.warn('the key was deleted, so another process may hold it; revoke the lease to stop this one', {
+        log.warn('the key was deleted, so another process may hold it; this one stops only if its lease is revoked', {
           lease: ID.toString(16),
         });
     });
