@@ -62,6 +62,12 @@ it('a re-created cluster and an old machine keep their data, and report each oth
 
   // Clients that still have its endpoint must not use it, until the operator stops the other side.
   old.kill();
+  const { adaptPorts } = hostOf(cluster, old);
+  hostOf(cluster, old).adaptPorts = (ports) => ({
+    ...adaptPorts(ports),
+    servesClients: async ({ peerUrls }) =>
+      [a, b].some(({ peerUrl, member }) => peerUrls.includes(peerUrl) && member?.consensus.hasLeader),
+  });
   old.start();
   await settle(cluster);
   expect(hostOf(cluster, old).running!.isServing).toBe(false);

@@ -45,14 +45,25 @@ class Member {
 
   /** @returns the value or the error */
   async get(key: Uint8Array = KEY, serializable = false): Promise<string> {
-    const reply = await this.client.kv.range({ key, serializable }, { timeoutMs: 5000 });
-    return reply.ok ? `${Buffer.from(reply.response.kvs[0]?.value ?? [])}` : reply.details;
+    const reply = await this.#post('kv/range', { key: Buffer.from(key).toString('base64'), serializable });
+    return typeof reply === 'string' ? reply : `${Buffer.from(rpc.RangeResponse.decode(reply).kvs[0]?.value ?? [])}`;
   }
 
   async status(): Promise<rpc.StatusResponse> {
-    const reply = await this.client.maintenance.status({});
-    if (!reply.ok) throw new Error(reply.details);
-    return reply.response;
+    const reply = await this.#post('maintenance/status', {});
+    if (typeof reply === 'string') throw new Error(reply);
+    return rpc.StatusResponse.decode(reply);
+  }
+
+  /** Uses the gateway, because a corrupt member refuses gRPC connections. @returns the response or the error */
+  async #post(path: string, request: object): Promise<Uint8Array | string> {
+    const response = await fetch(`http://${this.server.endpoint}/v3/${path}`, {
+      method: 'POST',
+      headers: { accept: 'application/protobuf', 'grpc-timeout': '5S', connection: 'close' },
+      body: JSON.stringify(request),
+    });
+    const body = Buffer.from(await response.arrayBuffer());
+    return response.ok ? body : JSON.parse(`${body}`).message;
   }
 
   async probes(): Promise<readonly number[]> {

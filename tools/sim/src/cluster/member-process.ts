@@ -104,6 +104,10 @@ export class MemberProcess {
     // While the gate is closed, calls are refused as those of the JSON gateway are.
     this.clients.serve(rpc.server.methods);
     await Promise.race([gate.opened, member.failed]);
+    if (gate.state !== 'serving') {
+      const serving = new Promise<void>((resolve) => gate.onChange(() => gate.state === 'serving' && resolve()));
+      await Promise.race([serving, member.failed]);
+    }
     this.isServing = true;
     return member.failed;
   }
