@@ -78,11 +78,13 @@ it('results with ids have a JSON form, and stay plain data', async () => {
   const lease = await client.lease({ ttl: '1m' });
   const results = await Promise.all([cluster.members(), maintenance.status(), maintenance.alarms(), leases.list()]);
   deepStrictEqual(results, structuredClone(results));
-  const [member, id] = [results[1].id.toString(16), lease.id.toString(16)];
+  const [member, id] = [String(results[1].id), String(lease.id)];
+  const replacer = (_: string, value: unknown) => (typeof value === 'bigint' ? value.toString() : value);
+  expect(JSON.stringify(results, replacer)).toBe(JSON.stringify(structuredClone(results), replacer));
   expect(JSON.parse(JSON.stringify([...results, lease]))).toMatchObject([
     [{ id: member }],
     { id: member, leader: member },
-    [{ member: 'ff' }],
+    [{ member: '255' }],
     [id],
     { id },
   ]);

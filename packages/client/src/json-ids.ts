@@ -1,6 +1,6 @@
 /**
- * Lets `JSON.stringify` print the ids of a result in hexadecimal, as tools do. The method is not enumerable, so the
- * result stays deeply equal to a plain object or array.
+ * Lets `JSON.stringify` print the ids of a result. They are decimal, so that a program with the usual replacer for
+ * bigints gets the same text. The method is not enumerable, so the result stays deeply equal to a plain object or array.
  *
  * @param names  the properties to print; default: all
  */
@@ -14,5 +14,5 @@ export function withJsonIds<T extends object>(result: T, names?: readonly string
 
 /** A program that has defined the JSON form of all bigints keeps it. */
 function printable(value: unknown): unknown {
-  return typeof value === 'bigint' && !('toJSON' in BigInt.prototype) ? value.toString(16) : value;
+  return typeof value === 'bigint' && !('toJSON' in BigInt.prototype) ? String(value) : value;
 }
