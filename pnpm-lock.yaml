@@ -577,6 +577,9 @@ importers:
       ws:
         specifier: 'catalog:'
         version: 8.23.3
+      yaml:
+        specifier: 'catalog:'
+        version: 2.9.1
     devDependencies:
       '@grpc/grpc-js':
         specifier: 'catalog:'

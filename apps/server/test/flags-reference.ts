@@ -1,9 +1,13 @@
+import {
+  FEATURE_GATES,
+  type Flag,
+  flagsWithoutEffect,
+  IGNORED_FLAGS,
+  OLD_GATE_FLAGS,
+  OLD_NAMES,
+  REMOVED_FLAGS,
+} from '@kontiki/daemon/settings';
 import { GATEWAY_PURPOSE, GRPC_PROXY_PURPOSE, gatewayFlags, grpcProxyFlags, type ProxyFlags } from '@kontiki/proxy';
-import { FEATURE_GATES } from '../src/config/feature-gates.js';
-import type { Flag } from '../src/config/flag.js';
-import { REMOVED_FLAGS } from '../src/config/flags/removed.js';
-import { flagsWithoutEffect } from '../src/config/flags/without-effect.js';
-import { IGNORED_FLAGS, OLD_GATE_FLAGS, OLD_NAMES } from '../src/config/flags.js';
 import { flagsByGroup } from '../src/config/help.js';
 
 /** Flags of the gRPC proxy that the page describes once, for a member. */
@@ -28,7 +32,7 @@ export function flagsReference(): string {
   return `${[
     '# Flags of kontikid',
     '',
-    '<!-- Generated from apps/server/src/config: change the table there, then run `vitest -u`. -->',
+    '<!-- Generated from packages/daemon/src/settings: change the table there, then run `vitest -u`. -->',
     '',
     'This page lists the configuration options of the server and its proxies. `kontikid --help` prints the same texts.',
     '',

@@ -63,7 +63,7 @@ export const PACKAGES: Readonly<Record<string, PackageRules>> = {
   // The private packages: parts of the programs, which bundle them.
   daemon: {
     internal: ['std', 'proto', 'grpc'],
-    external: { ws: ['http/websocket-gateway.ts'], '@grpc/grpc-js': ['grpc-js/'] },
+    external: { ws: ['http/websocket-gateway.ts'], '@grpc/grpc-js': ['grpc-js/'], yaml: ['settings/'] },
     ioAllowed: [''],
   },
   cluster: { internal: ['std', 'proto', 'raft', 'rules', 'daemon'], external: {}, ioAllowed: [] },
@@ -102,7 +102,7 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       ...['daemon', 'cluster', 'datadir', 'rafthttp', 'proxy'],
     ],
     internalInTests: ['sim', 'client'],
-    external: { bcryptjs: [], jose: [], ws: [], yaml: ['config/'] },
+    external: { bcryptjs: [], jose: [], ws: [], yaml: [] },
     bundled: true,
     layers: [
       ['config/', 'errors.ts'],
@@ -124,7 +124,7 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
     ],
     ioAllowed: [
       // Beside the member: what the simulator does not run.
-      ...['config/file.ts', 'audit/', 'tracing/main.ts', 'discovery/main.ts', 'discovery/registry-client.ts'],
+      ...['audit/', 'tracing/main.ts', 'discovery/main.ts', 'discovery/registry-client.ts'],
       ...['console/', 'http/debug-vars.ts', 'http/metrics.ts', 'observability/kontikictl-command.ts'],
       ...['cli/', 'embed/', 'server/supervisor.ts', 'main.ts', 'snapshot-worker-main.ts'],
       ...['api-server', 'pod', 'reconcile', 'surroundings', 'volume', 'wait-for-cluster'].map(

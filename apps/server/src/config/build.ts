@@ -1,15 +1,23 @@
 import { isIP } from 'node:net';
 import { distinctListeners, type EndpointUrl, isReachable, isWildcard, type Parsed } from '@kontiki/daemon/flags';
+import {
+  compactionPolicy,
+  FEATURE_GATES,
+  type FeatureGate,
+  type FlagName,
+  type FlagValues,
+  logOutputs,
+  logRotation,
+  resolveFeatureGates,
+  type Warning,
+  withoutEffect,
+} from '@kontiki/daemon/settings';
 import { tlsVersions } from '@kontiki/daemon/tls';
 import { assert } from '@kontiki/std';
 import { authToken } from './auth-token.js';
 import { discoveryOptions } from './discovery.js';
-import { FEATURE_GATES, type FeatureGate, resolveFeatureGates } from './feature-gates.js';
-import type { FlagName, FlagValues } from './flags.js';
 import type { ServerOptions } from './options.js';
-import { type Warning, withoutEffect } from './settings.js';
 import { tlsSides, tlsWarnings } from './tls.js';
-import { compactionPolicy, logOutputs, logRotation } from './validate.js';
 
 const DEFAULT_QUOTA_BYTES = 2 * 1024 ** 3;
 const RECOMMENDED_MAX_QUOTA_BYTES = 8 * 1024 ** 3;

@@ -1,7 +1,14 @@
 import { closestMatch } from '@kontiki/daemon/flags';
-import { kebabCase } from './file-keys.js';
-import { findFlag, flagNames, impliedValue } from './flags.js';
-import { addSetting, printable, type Settings, type Warning } from './settings.js';
+import {
+  addSetting,
+  findFlag,
+  flagNames,
+  impliedValue,
+  kebabCase,
+  printable,
+  type Settings,
+  type Warning,
+} from '@kontiki/daemon/settings';
 
 export type CommandLine =
   | { readonly kind: 'flags'; readonly settings: Settings; readonly warnings: readonly Warning[] }

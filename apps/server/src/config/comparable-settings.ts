@@ -1,6 +1,6 @@
+import type { FlagName } from '@kontiki/daemon/settings';
 import type { TlsSide } from '@kontiki/daemon/tls';
 import { formatDuration } from '@kontiki/std';
-import type { FlagName } from './flags.js';
 import type { ServerOptions } from './options.js';
 
 const MAX_LENGTH = 1000;

@@ -1,5 +1,5 @@
 import type { Parsed } from '@kontiki/daemon/flags';
-import type { FlagValues } from './flags.js';
+import type { FlagValues } from '@kontiki/daemon/settings';
 import type { DiscoveryOptions, RegistryOptions } from './options.js';
 
 /** The options of `--discovery-…`; `undefined` if discovery is not used. Messages are those of etcd where it has one. */

@@ -1,6 +1,5 @@
 import { closestMatch } from '@kontiki/daemon/flags';
-import { envName, flagNames } from './flags.js';
-import { addSetting, type Settings, type Warning } from './settings.js';
+import { addSetting, envName, flagNames, type Settings, type Warning } from '@kontiki/daemon/settings';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 

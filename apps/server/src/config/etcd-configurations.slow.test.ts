@@ -1,5 +1,5 @@
+import { FLAGS, OLD_GATE_FLAGS, OLD_NAMES } from '@kontiki/daemon/settings';
 import { describe, expect, it } from 'vitest';
-import { FLAGS, OLD_GATE_FLAGS, OLD_NAMES } from './flags.js';
 import { type CommandLineOutcome, parseCommandLine } from './parse.js';
 
 /**

@@ -1,7 +1,5 @@
 import { ETCD_VERSION, KONTIKI_VERSION } from '@kontiki/cluster';
-import type { Flag, FlagGroup } from './flag.js';
-import { flagsWithoutEffect } from './flags/without-effect.js';
-import { FLAGS } from './flags.js';
+import { FLAGS, type Flag, type FlagGroup, flagsWithoutEffect } from '@kontiki/daemon/settings';
 
 const GROUPS: readonly FlagGroup[] = [
   'Member',

@@ -2,10 +2,9 @@
  * A configuration file replaces all flags and variables, as in etcd. This finds those that are unsafe to ignore.
  */
 import { parseInitialCluster } from '@kontiki/cluster';
+import { envName, FLAGS, type FlagName, type Settings } from '@kontiki/daemon/settings';
 import type { Environment } from './environment.js';
-import { envName, FLAGS, type FlagName } from './flags.js';
 import type { BootstrapConflict, ServerOptions } from './options.js';
-import type { Settings } from './settings.js';
 
 /** A configuration file, and the sources that it replaces. */
 export interface ReplacedSources {

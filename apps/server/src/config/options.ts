@@ -1,8 +1,8 @@
 import type { JwtAlgorithm } from '@kontiki/auth/node';
 import type { EndpointUrl } from '@kontiki/daemon/flags';
 import type { LoggingOptions } from '@kontiki/daemon/log';
+import type { CompactionPolicy, FeatureGate, StageGate } from '@kontiki/daemon/settings';
 import type { TlsOptions } from '@kontiki/daemon/tls';
-import type { FeatureGate, StageGate } from './feature-gates.js';
 
 /** All server options, validated and converted to their units. Code that uses them does not read flags. */
 export interface ServerOptions {
@@ -227,10 +227,7 @@ export interface LeaseOptions {
 }
 
 export interface CompactionOptions {
-  readonly policy:
-    | { readonly mode: 'off' }
-    | { readonly mode: 'periodic'; readonly periodMs: number }
-    | { readonly mode: 'revision'; readonly revisions: number };
+  readonly policy: CompactionPolicy;
   /** Revisions that a compaction near the quota or the memory budget keeps. Absent if there is no such compaction. */
   readonly emergencyRetention?: number;
   readonly batchLimit: number;

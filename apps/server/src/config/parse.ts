@@ -1,20 +1,26 @@
 import { openProblem } from '@kontiki/daemon/flags';
 import { nodeRuntime } from '@kontiki/daemon/metrics';
+import {
+  FLAGS,
+  JOURNAL,
+  lacksAdvertisedUrls,
+  merge,
+  readConfigFile,
+  retentionWarnings,
+  type Settings,
+  type Warning,
+} from '@kontiki/daemon/settings';
 import { buildOptions, configWarnings } from './build.js';
 import { readCommandLine } from './command-line.js';
 import { type Environment, readEnvironment } from './environment.js';
-import { readConfigFile } from './file.js';
-import { FLAGS } from './flags.js';
 import { helpText, type Runtime, versionText } from './help.js';
 import { findBootstrapConflicts, ignoredPasswordProblem, ignoredRecoveryProblem } from './ignored-settings.js';
-import { merge } from './merge.js';
 import type { ServerOptions } from './options.js';
-import type { Settings, Warning } from './settings.js';
 import { certificateFlagWarnings } from './tls.js';
-import { JOURNAL, lacksAdvertisedUrls, retentionWarnings, validate } from './validate.js';
+import { validate } from './validate.js';
 
+export type { Warning } from '@kontiki/daemon/settings';
 export type { Environment } from './environment.js';
-export type { Warning } from './settings.js';
 
 /** Run a server, print a text and exit with 0, or print one line to stderr and exit with 2. */
 export type CommandLineOutcome =

@@ -1,7 +1,7 @@
+import type { FlagName } from '@kontiki/daemon/settings';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parse } from '../testing/parse-options.js';
-import type { FlagName } from './flags.js';
 import { type CommandLineOutcome, parseCommandLine } from './parse.js';
 
 /** A valid way to write every flag: the compiler asks for a new one with every new flag. */

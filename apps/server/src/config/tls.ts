@@ -1,8 +1,7 @@
 import { type EndpointUrl, isReachable, isSecure, type Parsed } from '@kontiki/daemon/flags';
+import type { FlagValues, Warning } from '@kontiki/daemon/settings';
 import { asksForCertificates, type SideFlags, type TlsOptions, type TlsSide, tlsSide } from '@kontiki/daemon/tls';
-import type { FlagValues } from './flags.js';
 import type { ServerOptions } from './options.js';
-import type { Warning } from './settings.js';
 
 /** Validates the certificate flags of both sides. Those for peers have the prefix `peer-`. */
 export function tlsSides(values: FlagValues): Parsed<Pick<TlsOptions, 'client' | 'peer'>> {

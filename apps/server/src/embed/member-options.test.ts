@@ -1,5 +1,5 @@
+import { FLAGS } from '@kontiki/daemon/settings';
 import { describe, expect, it } from 'vitest';
-import { FLAGS } from '../config/flags.js';
 import { type MemberOptions, parseMemberOptions } from './member-options.js';
 
 const parse = (options: Partial<MemberOptions>) => parseMemberOptions({ dataDir: '/data', ...options }).options;

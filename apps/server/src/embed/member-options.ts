@@ -1,14 +1,21 @@
 import { closestMatch, type EndpointUrl } from '@kontiki/daemon/flags';
+import {
+  addSetting,
+  type FeatureGateSettings,
+  FLAGS,
+  type FlagName,
+  type FlagValues,
+  kebabCase,
+  merge,
+  retentionWarnings,
+  type Settings,
+  type Warning,
+} from '@kontiki/daemon/settings';
 import type { Logger } from '@kontiki/std';
 import { buildOptions, configWarnings } from '../config/build.js';
-import type { FeatureGateSettings } from '../config/feature-gates.js';
-import { kebabCase } from '../config/file-keys.js';
-import { FLAGS, type FlagName, type FlagValues } from '../config/flags.js';
-import { merge } from '../config/merge.js';
 import type { ServerOptions } from '../config/options.js';
-import { addSetting, type Settings, type Warning } from '../config/settings.js';
 import { certificateFlagWarnings } from '../config/tls.js';
-import { retentionWarnings, validate } from '../config/validate.js';
+import { validate } from '../config/validate.js';
 
 type CamelCase<Name extends string> = Name extends `${infer First}-${infer Rest}`
   ? `${First}${Capitalize<CamelCase<Rest>>}`

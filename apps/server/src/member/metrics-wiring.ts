@@ -4,11 +4,11 @@
 
 import { CORRUPT, ETCD_VERSION, hexId, isRunning } from '@kontiki/cluster';
 import { once } from '@kontiki/daemon/metrics';
+import { stageOf } from '@kontiki/daemon/settings';
 import { MvccError, type WatchStatus } from '@kontiki/mvcc';
 import { errors, rpc } from '@kontiki/proto';
 import { formatDuration, type Logger, noopCounter } from '@kontiki/std';
 import { type Outcome, operationName } from '../apply/state-machine.js';
-import { stageOf } from '../config/feature-gates.js';
 import type { ServerOptions } from '../config/options.js';
 import { estimatedBytes } from '../memory/states.js';
 import { countKeys } from '../observability/key-count.js';

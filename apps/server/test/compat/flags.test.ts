@@ -1,8 +1,7 @@
+import { FEATURE_GATES, findFlag } from '@kontiki/daemon/settings';
 import { gatewayFlags, grpcProxyFlags, type ProxyFlags, parseArguments } from '@kontiki/proxy';
 import { findEtcdOf } from '@kontiki-tools/harness';
 import { describe, expect, it } from 'vitest';
-import { FEATURE_GATES } from '../../src/config/feature-gates.js';
-import { findFlag } from '../../src/config/flags.js';
 import { parseCommandLine } from '../../src/config/parse.js';
 import { defaultsOfEtcd, helpOf } from './etcd-help.js';
 

@@ -2,11 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import { FLAGS, type Flag } from '@kontiki/daemon/settings';
 import { gatewayFlags, grpcProxyFlags } from '@kontiki/proxy';
 import { findEtcdOf, repositoryRoot } from '@kontiki-tools/harness';
 import { describe, expect, it } from 'vitest';
-import type { Flag } from '../../src/config/flag.js';
-import { FLAGS } from '../../src/config/flags.js';
 import { parseCommandLine } from '../../src/config/parse.js';
 import { DEFAULT_PRIORITY } from '../../src/membership/candidacy.js';
 import { defaultsOfEtcd, helpOf } from './etcd-help.js';

@@ -1,7 +1,7 @@
+import { FEATURE_GATES } from '@kontiki/daemon/settings';
 import { kontiki } from '@kontiki/proto';
 import { type Client, ok } from '@kontiki-tools/harness';
 import { afterEach, expect, it } from 'vitest';
-import { FEATURE_GATES } from '../../src/config/feature-gates.js';
 import { METRICS } from '../../src/observability/metric-table.js';
 import { readExposition, type Shown } from '../exposition.js';
 import { InProcess } from '../in-process.js';

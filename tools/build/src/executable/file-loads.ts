@@ -32,7 +32,7 @@ export const FILE_LOADS: Readonly<Record<string, FileLoad>> = {
     expression: "new URL('../../../bin/kontikictl', import.meta.url)",
     replacement: urlOf('bin/kontikictl'),
   },
-  'apps/server/src/config/file.ts': { expression: `${REQUIRE}('yaml')`, replacement: "require('yaml')" },
+  'packages/daemon/src/settings/file.ts': { expression: `${REQUIRE}('yaml')`, replacement: "require('yaml')" },
   // It is optional in the npm package, but nobody could add it to an executable.
   'packages/daemon/src/grpc-js/load.ts': {
     expression: REQUIRE,

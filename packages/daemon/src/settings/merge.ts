@@ -1,5 +1,5 @@
-import type { Parsed } from '@kontiki/daemon/flags';
 import { assert } from '@kontiki/std';
+import type { Parsed } from '../flags/index.js';
 import type { FeatureGateSettings } from './feature-gates.js';
 import { FLAGS, type FlagName, type FlagValues } from './flags.js';
 import { type Setting, type Settings, type Warning, withoutEffect } from './settings.js';

@@ -1,4 +1,4 @@
-import { type Parsed, parseBoolean, type ValueType } from '@kontiki/daemon/flags';
+import { type Parsed, parseBoolean, type ValueType } from '../flags/index.js';
 
 export type FeatureGate =
   | 'StopGRPCServiceOnDefrag'

@@ -1,4 +1,4 @@
-import { valueTypes as type } from '@kontiki/daemon/flags';
+import { valueTypes as type } from '../../flags/index.js';
 import type { FeatureGateSettings } from '../feature-gates.js';
 import { gates } from '../feature-gates.js';
 import { type FlagTable, flag, flagOrDefault } from '../flag.js';

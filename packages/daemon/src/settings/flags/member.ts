@@ -1,5 +1,5 @@
-import { type EndpointUrl, valueTypes as type } from '@kontiki/daemon/flags';
-import { GRPC_ENGINES, type GrpcEngineName } from '@kontiki/daemon/grpc';
+import { type EndpointUrl, valueTypes as type } from '../../flags/index.js';
+import { GRPC_ENGINES, type GrpcEngineName } from '../../grpc/index.js';
 import { type FlagTable, flag, flagOrDefault } from '../flag.js';
 
 export interface MemberFlags {

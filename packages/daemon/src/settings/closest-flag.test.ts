@@ -1,6 +1,6 @@
-import { closestMatch } from '@kontiki/daemon/flags';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { closestMatch } from '../flags/index.js';
 import { flagNames } from './flags.js';
 
 it.each([

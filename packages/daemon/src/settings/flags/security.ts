@@ -1,4 +1,4 @@
-import { valueTypes as type } from '@kontiki/daemon/flags';
+import { valueTypes as type } from '../../flags/index.js';
 import { type FlagTable, flag } from '../flag.js';
 
 export interface SecurityFlags {

@@ -1,4 +1,4 @@
-import { valueTypes as type } from '@kontiki/daemon/flags';
+import { valueTypes as type } from '../../flags/index.js';
 import { type Flag, flag } from '../flag.js';
 
 function withoutEffect<T>(defaultValue: string, since: Flag<T>['since'], kind: Flag<T>['type'], reason: string) {

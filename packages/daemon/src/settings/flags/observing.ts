@@ -1,5 +1,5 @@
-import { type EndpointUrl, valueTypes as type } from '@kontiki/daemon/flags';
-import { type LogLevel, logLevel } from '@kontiki/daemon/log';
+import { type EndpointUrl, valueTypes as type } from '../../flags/index.js';
+import { type LogLevel, logLevel } from '../../log/index.js';
 import { type FlagTable, flag, flagOrDefault } from '../flag.js';
 
 export interface ObservingFlags {

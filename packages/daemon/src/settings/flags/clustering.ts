@@ -1,4 +1,4 @@
-import { type EndpointUrl, valueTypes as type } from '@kontiki/daemon/flags';
+import { type EndpointUrl, valueTypes as type } from '../../flags/index.js';
 import { type FlagTable, flag } from '../flag.js';
 
 export interface ClusteringFlags {

@@ -1,4 +1,4 @@
-import { valueTypes as type } from '@kontiki/daemon/flags';
+import { valueTypes as type } from '../flags/index.js';
 import type { FeatureGate } from './feature-gates.js';
 import { type Flag, type FlagTable, flag } from './flag.js';
 import { type AuthFlags, authFlags } from './flags/auth.js';

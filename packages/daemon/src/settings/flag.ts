@@ -1,4 +1,4 @@
-import type { ValueType } from '@kontiki/daemon/flags';
+import type { ValueType } from '../flags/index.js';
 
 export type FlagGroup =
   | 'Member'

@@ -1,4 +1,4 @@
-import type { Parsed } from '@kontiki/daemon/flags';
+import { type Parsed, valueTypes } from '../flags/index.js';
 import type { RemovedFlag } from './flags/removed.js';
 import { findFlag, type KnownFlag } from './flags.js';
 
@@ -53,11 +53,17 @@ export function addSetting(name: string, text: string, origin: Origin, into: Set
   if (text.trim() === '' && type.emptyIsDefault === true) return undefined;
   const parsed: Parsed<unknown> = type.parse(type.label === 'text' ? text : text.trim());
   if ('problem' in parsed) {
-    const hint = LEFTOVERS.find(([leftover]) => leftover.test(text))?.[1] ?? '';
+    const hint = LEFTOVERS.find(([leftover]) => leftover.test(text))?.[1] ?? bytesHint(name, text);
     return `invalid value "${printable(text)}" for ${origin}: ${parsed.problem}${hint}`;
   }
   into.settings.set(name, { name, known, value: parsed.value, origin });
   return undefined;
+}
+
+/** etcd's flags for sizes take no unit. */
+function bytesHint(name: string, text: string): string {
+  const size = valueTypes.size.parse(text);
+  return name.endsWith('-bytes') && /[a-z]/i.test(text) && 'value' in size ? ` (write ${size.value})` : '';
 }
 
 function checkRemoved(

@@ -1,5 +1,5 @@
-import { booleanFromYaml, closestMatch, decodeText } from '@kontiki/daemon/flags';
 import type { LineCounter, Node, Pair, YAMLMap } from 'yaml';
+import { booleanFromYaml, closestMatch, decodeText } from '../flags/index.js';
 import { BLOCKS, DISCOVERY_BLOCK, flagOfKey, kebabCase } from './file-keys.js';
 import { findFlag, flagNames } from './flags.js';
 import { addSetting, type Origin, printable, type Settings, type Warning } from './settings.js';
@@ -37,7 +37,7 @@ export function readConfigFile(content: string | Uint8Array, path: string): From
   if (content.length > MAX_CONFIG_BYTES) return { problem: `${path} is too large for a configuration file` };
   let text: string;
   try {
-    text = decodeText(content).replace(FOREIGN_SPACES, ' ');
+    text = decodeConfigText(content);
   } catch (error) {
     return { problem: `${path} ${(error as Error).message}` };
   }
@@ -70,6 +70,11 @@ export function readConfigFile(content: string | Uint8Array, path: string): From
   const aliases = resolveAliases(yaml, document.contents);
   if ('problem' in aliases) return { problem: `${path}:${lines.linePos(aliases.offset).line}: ${aliases.problem}` };
   return new Reader(path, lines, aliases.targets, warnings).read(document.contents);
+}
+
+/** The text of a configuration file with LF and plain spaces. @throws Error as {@link decodeText} does */
+export function decodeConfigText(content: string | Uint8Array): string {
+  return decodeText(content).replace(FOREIGN_SPACES, ' ');
 }
 
 function notPairs(path: string, text: string): string {
