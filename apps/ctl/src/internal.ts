@@ -1,6 +1,5 @@
 /**
- * For the simulator of this repository: backups without the command line, and the check of shared settings. Not built,
- * and not published.
+ * For the simulator of this repository: backups without the command line. Not built, and not published.
  *
  * @packageDocumentation
  */
@@ -12,4 +11,3 @@ export { openPoint } from './backup/read/restore-point.js';
 export { DirectoryStorage } from './backup/storage/directory-storage.js';
 export { ClusterSource } from './backup/write/cluster-source.js';
 export { runBackup } from './backup/write/run.js';
-export { SHARED_KEYS, settingsProblem } from './certificates/setting-values.js';

@@ -15,6 +15,7 @@ import {
   renameFile,
   replaceFile,
 } from './durable-files.js';
+import { readEditedFile } from './edited-file.js';
 import { isForbidden, ownerFor } from './file-access.js';
 import { checkName, type MemberUrls } from './member-address.js';
 
@@ -28,7 +29,7 @@ const STATE_FILE = 'cluster.json';
 const PLAN_FILE = 'cluster.json.planned';
 const LOCK_FOLDER = '.lock';
 const FORMAT = 1;
-const INITIAL_CLUSTER = /^initial-cluster: ".*"\ninitial-cluster-state: \w+$/m;
+const INITIAL_CLUSTER = /^initial-cluster:\s".*"(\r\n?|\n)initial-cluster-state:\s\w+$/m;
 
 /** The content of cluster.json. Writing it is the one step that decides; the other files are brought in line after it. */
 export interface State {
@@ -146,7 +147,7 @@ export class ClusterFolder implements AsyncDisposable {
   /** The cluster runs, so no member may bootstrap it again. A line that the user has put into another form is left alone. */
   async #updateInitialCluster(name: string): Promise<void> {
     const file = this.at(name, 'config.yml');
-    const text = existsSync(file) ? await readFile(file, 'utf8') : '';
+    const text = existsSync(file) ? await readEditedFile(file) : '';
     const pairs = this.#state.members
       .map((member) => `${member.name}=${member.peerUrl}`)
       .sort()
@@ -155,7 +156,7 @@ export class ClusterFolder implements AsyncDisposable {
     const lines = `initial-cluster: ${JSON.stringify(pairs)}\ninitial-cluster-state: existing`;
     await replaceFile(
       file,
-      text.replace(INITIAL_CLUSTER, () => lines),
+      text.replace(INITIAL_CLUSTER, (_old, lineEnd: string) => lines.replace('\n', lineEnd)),
     );
   }
 

@@ -5,6 +5,8 @@
  * repeating a key, which earlier releases refuse. Each line repeats its value in a comment, which reveals an edit.
  */
 import { isDeepStrictEqual } from 'node:util';
+import { decodeText } from '@kontiki/daemon/flags';
+import { decodeConfigText } from '@kontiki/daemon/settings';
 import { isAlias, isMap, isScalar, isSeq, parseDocument } from 'yaml';
 
 const HEADING =
@@ -18,7 +20,7 @@ export type Settings = ReadonlyMap<string, string>;
 
 /** As for a member, the last value of a key counts, and keys without a value are ignored. @throws Error */
 export function parseSettings(text: string): Settings {
-  const document = parseDocument(text, { schema: 'failsafe', uniqueKeys: false });
+  const document = parseDocument(decodeConfigText(text), { schema: 'failsafe', uniqueKeys: false });
   const [broken] = document.errors;
   if (broken !== undefined) throw new Error(broken.message.split(':\n')[0]);
   if (document.contents !== null && !isMap(document.contents))
@@ -54,8 +56,11 @@ export function unquoted(value: string): string {
  * @throws Error if the file is invalid, or has a form to which no lines can be added
  */
 export function withSettings(text: string, shared: Settings, inherited: Settings = new Map()): string {
-  if (text.includes('\r\n'))
-    return withSettings(text.replaceAll('\r\n', '\n'), shared, inherited).replaceAll('\n', '\r\n');
+  const plain = decodeText(text);
+  if (plain !== text) {
+    const changed = withSettings(plain, shared, inherited);
+    return changed === plain ? text : changed.replaceAll('\n', /\r\n?/.exec(text)?.[0] ?? '\n');
+  }
   const rest = text.replace(GENERATED_LINE, '');
   const own = parseSettings(rest);
   const taken = new Set([...own.keys()].map(spellingOf));
@@ -70,6 +75,11 @@ export function withSettings(text: string, shared: Settings, inherited: Settings
     .replace(/^(?:# Settings of the whole.*\n)?<<:\n(?!(?: *(?:#.*)?\n)* +[^\s#])/m, '');
   if (isDeepStrictEqual(parseSettings(result), new Map([...added, ...own]))) return result;
   throw new Error('its keys are not at the start of their lines');
+}
+
+/** A config.yml with empty lines in place of those that come from settings.yml. */
+export function blankSharedLines(text: string): string {
+  return decodeText(text).replace(GENERATED_LINE, '\n');
 }
 
 /** A member also accepts `max_learners`, `maxLearners` and `ETCD_MAX_LEARNERS`. */

@@ -4,11 +4,13 @@
  */
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
+import { readConfigFile } from '@kontiki/daemon/settings';
 import { type ClusterFolder, SETTINGS_FILE } from './cluster-folder.js';
 import { replaceFile } from './durable-files.js';
+import { readEditedFile } from './edited-file.js';
 import { hostOf, type MemberUrls } from './member-address.js';
-import { SHARED_KEYS, settingsProblem } from './setting-values.js';
-import { parseSettings, type Settings, unquoted, withSettings } from './settings-text.js';
+import { checkConfig, SHARED_KEYS, warningNote } from './setting-values.js';
+import { blankSharedLines, parseSettings, type Settings, spellingOf, unquoted, withSettings } from './settings-text.js';
 
 /** These always differ between members. */
 const IDENTITY_KEY = /^(?:name|initial-cluster.*|(?:listen|advertise|initial-advertise)-(?:client|peer)-urls)$/;
@@ -53,13 +55,16 @@ export function configure(text: string, name: string, { shared, inherited = new 
   return withSettings(text, named(shared), named(inherited));
 }
 
-/** @returns `undefined` for a folder without settings.yml. @throws Error if the file is invalid */
-async function readSharedSettings(folder: ClusterFolder): Promise<Settings | undefined> {
+/** @returns no settings for a folder without settings.yml. @throws Error if the file is invalid */
+async function readSharedSettings(folder: ClusterFolder): Promise<{ shared?: Settings; notes: string[] }> {
   const file = folder.at(SETTINGS_FILE);
-  if (!existsSync(file)) return undefined;
-  const settings = await readWith(file, parseSettings);
-  const others = [...settings.keys()].filter((key) => !SHARED_KEYS.includes(key));
-  if (others.length === 0) return settings;
+  if (!existsSync(file)) return { notes: [] };
+  const [shared, read] = await readWith(file, (text) => [parseSettings(text), readConfigFile(text, file)] as const);
+  if ('problem' in read) throw new Error(read.problem);
+  const others = [...shared.keys()].filter((key) => !SHARED_KEYS.includes(key));
+  // Unlike a config.yml, this file may well be empty.
+  const warnings = shared.size === 0 ? [] : read.warnings;
+  if (others.length === 0) return { shared, notes: warnings.map((each) => warningNote(file, each)) };
   throw new Error(
     `${file} cannot have ${others.join(', ')}: move that to the config.yml of each member that needs it. ` +
       `The shared settings are ${SHARED_KEYS.join(', ')}`,
@@ -72,29 +77,55 @@ export async function readMemberSettings(folder: ClusterFolder, name: string): P
   return existsSync(file) ? await readWith(file, parseSettings) : undefined;
 }
 
-/** Writes settings.yml into the config.yml of these members. @returns sentences for the operator */
-export async function applySettings(folder: ClusterFolder, names: readonly string[]): Promise<readonly string[]> {
-  const shared = await readSharedSettings(folder);
-  if (shared === undefined) return [];
-  const notes: string[] = [];
-  const changed = new Map<string, string>();
+/**
+ * The config.yml of these members with settings.yml applied, by their names, and sentences for the operator. It writes
+ * nothing. Without settings.yml, the texts are those of the files.
+ *
+ * @throws Error if a member would not start with its text
+ */
+export async function configuredTexts(
+  folder: ClusterFolder,
+  names: readonly string[],
+): Promise<{ readonly texts: ReadonlyMap<string, string>; readonly notes: readonly string[] }> {
+  const { shared, notes } = await readSharedSettings(folder);
+  const wantedValues = new Map([...(shared ?? [])].map(([key, value]) => [spellingOf(key), value]));
+  const texts = new Map<string, string>();
   for (const name of names) {
     const file = folder.at(name, 'config.yml');
     if (!existsSync(file))
       throw new Error(
         `there is no ${file}: copy it back from the member, or if that was removed, run \`${folder.command('cluster sync')}\``,
       );
-    const [before, after] = await readWith(file, (text) => [text, configure(text, name, { shared })] as const);
-    checkValues(folder, name, after, file);
-    if (after !== before) changed.set(file, after);
-    for (const [key, value] of parseSettings(after)) {
-      const wanted = shared.get(key)?.replaceAll(PLACEHOLDER, name) ?? value;
+    const before = await readEditedFile(file);
+    // The operator's lines are checked first, so that an error has the line number of the present file. A member
+    // needs the right encoding in comments too, which only the bytes show.
+    const present = readConfigFile(before.includes('\ufffd') ? await readFile(file) : blankSharedLines(before), file);
+    if ('problem' in present)
+      throw new Error(`${name} would not start: ${present.problem}. Correct that, and repeat this command`);
+    const text = shared === undefined ? before : await readWith(file, (own) => configure(own, name, { shared }));
+    notes.push(...checkValues(folder, name, text, file));
+    texts.set(name, text);
+    for (const [key, value] of shared === undefined ? [] : parseSettings(text)) {
+      const wanted = wantedValues.get(spellingOf(key))?.replaceAll(PLACEHOLDER, name) ?? value;
       if (unquoted(wanted) === unquoted(value)) continue;
       notes.push(`${file} keeps its own ${key}: ${value}. To use ${wanted}, delete that line and repeat this command.`);
     }
   }
-  for (const [file, text] of changed) await replaceFile(file, text);
-  return [...[...changed.keys()].map((file) => `${file} has new settings: copy it to the member.`), ...notes];
+  return { texts, notes };
+}
+
+/** Writes settings.yml into the config.yml of these members. @returns sentences for the operator */
+export async function applySettings(folder: ClusterFolder, names: readonly string[]): Promise<readonly string[]> {
+  if (!existsSync(folder.at(SETTINGS_FILE))) return [];
+  const { texts, notes } = await configuredTexts(folder, names);
+  const changes: string[] = [];
+  for (const [name, text] of texts) {
+    const file = folder.at(name, 'config.yml');
+    if (text === (await readEditedFile(file))) continue;
+    await replaceFile(file, text);
+    changes.push(`${file} has new settings: copy it to the member.`);
+  }
+  return [...changes, ...notes];
 }
 
 /** Completes the config.yml of a new member. The notes name each setting of the others that it gets or lacks. */
@@ -103,8 +134,7 @@ export async function inheritSettings(
   member: MemberUrls,
   { text, others }: { readonly text: string; readonly others: readonly MemberUrls[] },
 ): Promise<{ readonly text: string; readonly notes: readonly string[] }> {
-  const shared = await readSharedSettings(folder);
-  const notes: string[] = [];
+  const { shared, notes } = await readSharedSettings(folder);
   const known = new Map<string, Settings>();
   for (const { name } of others) {
     const file = folder.at(name, 'config.yml');
@@ -145,12 +175,15 @@ export async function inheritSettings(
   return { text: config, notes };
 }
 
-/** @param source  where the values that are not from settings.yml come from */
-function checkValues(folder: ClusterFolder, name: string, config: string, source: string): void {
-  const problem = settingsProblem(config);
-  if (problem === undefined) return;
+/**
+ * @param source  where the values that are not from settings.yml come from
+ * @returns the member's warnings
+ */
+function checkValues(folder: ClusterFolder, name: string, config: string, source: string): readonly string[] {
+  const checked = checkConfig(config, folder.at(name, 'config.yml'));
+  if ('notes' in checked) return checked.notes;
   throw new Error(
-    `${name} would not start: ${problem}. Correct that in ${folder.at(SETTINGS_FILE)}, ` +
+    `${name} would not start: ${checked.problem}. Correct that in ${folder.at(SETTINGS_FILE)}, ` +
       `or in ${source} if you set it there, and repeat this command`,
   );
 }
@@ -163,8 +196,9 @@ function withPlaceholder(settings: Settings, name: string): Settings {
 }
 
 async function readWith<T>(file: string, use: (text: string) => T): Promise<T> {
+  const text = await readEditedFile(file);
   try {
-    return use(await readFile(file, 'utf8'));
+    return use(text);
   } catch (cause) {
     throw new Error(`${file} cannot be used: ${(cause as Error).message}`, { cause });
   }

@@ -1,10 +1,11 @@
-import { appendFileSync, rmSync } from 'node:fs';
+import { appendFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readConfigFile } from '@kontiki/daemon/settings';
 import { beforeEach, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { ClusterFolder } from '../../src/certificates/cluster-folder.js';
 import { configuration } from '../../src/certificates/folder-files.js';
 import { parseMember } from '../../src/certificates/member-address.js';
-import { inheritSettings } from '../../src/certificates/shared-settings.js';
+import { configuredTexts, inheritSettings } from '../../src/certificates/shared-settings.js';
 import { Workbench } from './workbench.js';
 
 const EMERGENCY = 'emergency-compaction-retention';
@@ -57,9 +58,11 @@ it.each([
   ['settings.yml', 'force-new-cluster: true', 'cannot have force-new-cluster'],
   ['settings.yml', 'read-replica: true', 'cannot have read-replica'],
   ['settings.yml', 'quota-backend-bytes: 8GiB', 'write 8589934592'],
-  ['settings.yml', 'heartbeat-interval: 500', 'at least 5 times heartbeat-interval'],
+  ['settings.yml', 'heartbeat-interval: 500', '5 times as --heartbeat-interval'],
   ['settings.yml', 'tls-min-version: 1.3', 'TLS1.3'],
   ['settings.yml', 'audit-log-max-bytes: 100', 'at least 1MB'],
+  ['settings.yml', 'memory-budget: 64MiB', 'at least 128MiB'],
+  ['settings.yml', 'max-lerners: 2', 'did you mean max-learners?'],
   ['settings.yml', 'a: [', 'settings.yml cannot be used'],
   ['m2/config.yml', '{ "name": "m2" }', 'config.yml cannot be used'],
 ])('cluster configure changes nothing if %s is %s', async (file, text, cause) => {
@@ -119,4 +122,78 @@ it('a restore leaves out read replicas, and refuses force-new-cluster', async ()
   expect((await restore()).stderr).toContain('--name must be one of m1\n');
   append('m1/config.yml', 'force-new-cluster: true');
   expect((await restore()).stderr).toContain('m1/config.yml has force-new-cluster');
+});
+
+it('a key that settings.yml repeats is named with its lines, and the last value counts', async () => {
+  const lines = ['auto-compaction-retention: "72h"', 'max-learners: 2', 'auto-compaction-retention: "1h"'];
+  bench.write('c/settings.yml', lines.join('\n'));
+  const named = /repeated.*auto-compaction-retention.*used: \S+settings.yml:3.*ignored: \S+settings.yml:1/;
+  expect(await configure()).toMatchObject({ code: 0, stdout: expect.stringMatching(named) });
+  expect(settingsOf('m1')).toHaveProperty('auto-compaction-retention', '1h');
+  expect((await newMember()).notes).toMatch(named);
+  bench.write('c/settings.yml', lines.slice(0, 2).join('\n'));
+  expect((await configure()).stdout).not.toContain('repeated');
+  expect(settingsOf('m1')).toHaveProperty('auto-compaction-retention', '72h');
+});
+
+it('settings that are appended below their commented lines need no remark', async () => {
+  append('settings.yml', 'auto-compaction-retention: "1h"', 'audit-log: MEMBER.audit.log', 'audit-log-max-bytes: 1GiB');
+  append('settings.yml', 'memory-budget: 2GiB');
+  expect((await configure()).stdout).toMatch(/^(?:.* has new settings.*\n){2}Each config.yml is up to date.*\n$/);
+  expect(settingsOf('m2')).toMatchObject({ 'audit-log': 'm2.audit.log', 'memory-budget': '2GiB' });
+});
+
+it.each<[string, (text: string) => string | Buffer]>([
+  ['CR', (text) => text.replaceAll('\n', '\r')],
+  ['CRLF', (text) => text.replaceAll('\n', '\r\n')],
+  ['a byte order mark before a key', (text) => `\ufeff${text.replace(/^(?:#.*\n|\n)+/, '')}`],
+  ['UTF-16', (text) => Buffer.from(`\ufeff${text}`, 'utf16le')],
+  ['no-break spaces', (text) => text.replace(/^( *[a-z-]+:) (?!.* # settings)/gm, '$1\u00a0')],
+])('files that were saved with %s lose nothing', async (_form, save) => {
+  bench.write('c/settings.yml', `${EMERGENCY}: "7"\nmax-learners: 2\n`);
+  for (const file of ['c/settings.yml', 'c/m2/config.yml']) writeFileSync(bench.at(file), save(bench.read(file)));
+  expect(await configure()).toMatchObject({ code: 0, stdout: expect.not.stringContaining('keeps its own') });
+  const folder = await ClusterFolder.open(bench.at('c'));
+  await folder.setMembers(folder.state.members);
+  const read = readConfigFile(readFileSync(bench.at('c/m2/config.yml')), 'config.yml');
+  const values = 'problem' in read ? read : Object.fromEntries([...read.settings].map(([k, { value }]) => [k, value]));
+  expect(values).toMatchObject({ name: 'm2', [EMERGENCY]: 7, 'max-learners': 2, 'initial-cluster-state': 'existing' });
+  expect((await configure()).stdout).not.toContain('new settings');
+});
+
+it('settings.yml may have another encoding in its comments, but not in its values', async () => {
+  writeFileSync(bench.at('c/settings.yml'), '# für alle\nmax-learners: 2\n', 'latin1');
+  expect(await configure()).toMatchObject({ code: 0 });
+  writeFileSync(bench.at('c/settings.yml'), 'audit-log: prüfung.log\n', 'latin1');
+  expect((await configure()).stderr).toContain('save it as UTF-8');
+});
+
+it('a misspelled key in a config.yml is refused, and an unknown one is named, as by the member', async () => {
+  append('settings.yml', 'max-learners: 2');
+  append('m2/config.yml', 'auto-compaction-retension: 2h');
+  const before = bench.contents('c');
+  const line = bench.read('c/m2/config.yml').trimEnd().split('\n').length;
+  expect((await configure()).stderr).toContain(
+    `m2/config.yml:${line}: unknown key "auto-compaction-retension" (did you mean auto-compaction-retention?)`,
+  );
+  expect(bench.contents('c')).toEqual(before);
+  bench.write('c/m2/config.yml', `${bench.read('c/m2/config.yml').replace('retension', 'retention')}owner: payments\n`);
+  expect(await configure()).toMatchObject({ code: 0, stdout: expect.stringMatching(/unknown key.*owner/) });
+});
+
+it("a member's own line is named also if it spells the key in another way", async () => {
+  append('m2/config.yml', 'emergency_compaction_retention: 5');
+  expect((await configure()).stdout).toContain('keeps its own emergency_compaction_retention: 5');
+});
+
+it('configuredTexts writes nothing, and checks the files also without settings.yml', async () => {
+  const textsOf = async () => (await configuredTexts(await ClusterFolder.open(bench.at('c')), ['m1', 'm2'])).texts;
+  append('settings.yml', 'max-learners: 2');
+  const before = bench.contents('c');
+  expect((await textsOf()).get('m2')).toContain('max-learners: 2');
+  expect(bench.contents('c')).toEqual(before);
+  rmSync(bench.at('c/settings.yml'));
+  expect(Object.fromEntries(await textsOf())).toEqual({ m1: before['m1/config.yml'], m2: before['m2/config.yml'] });
+  append('m2/config.yml', 'memory-budget: 1MiB');
+  await expect(textsOf()).rejects.toThrow('m2 would not start');
 });
