@@ -50,7 +50,7 @@ export { forceNewCluster } from './log/force-new-cluster.js';
 export { type BootstrapOptions, type Bootstrapped, bootstrap, type InitialClusterState } from './log/open-log.js';
 export { hasBeenLed, openOrigin, restoredIndexOf } from './log/origin.js';
 export { RaftLog, RaftLogError, type RecoveredRaftLog, recoverRaftLog } from './log/raft-log.js';
-export { checkRecord, type Metadata, type SnapshotMark } from './log/raft-records.js';
+export { checkRecord, type Metadata, metadataOfSegment, type SnapshotMark } from './log/raft-records.js';
 export { decodeRequest, encodeRequest, headerOf } from './log/request.js';
 export type { Progress } from './progress.js';
 export { type Sha256, sha1, sha256 } from './snapshot/sha256.js';

@@ -184,6 +184,7 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       'certificates/',
       'commands/certificates/',
       'commands/doctor/',
+      ...['deploy/files.ts', 'deploy/model.ts', 'deploy/ssh.ts', 'deploy/wanted.ts'],
       'backup/hashes.ts',
       'backup/metrics.ts',
       'backup/storage/age-program.ts',

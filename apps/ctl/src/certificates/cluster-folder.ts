@@ -24,6 +24,12 @@ export const MEMBER_NAME = 'kontiki-member';
 /** The folder of the client that logs in as root. */
 export const ADMIN = 'admin';
 export const SETTINGS_FILE = 'settings.yml';
+/** The backup service of `cluster deploy`, and the folder of its certificate. */
+export const BACKUP = 'backup';
+export const DEPLOY_FILE = 'deploy.yml';
+/** The backup's secret key, until the operator has moved it to a safe place. */
+export const BACKUP_KEY_FILE = 'backup.key';
+export const VARIABLES_FILE = 's3.env';
 const STATE_FILE = 'cluster.json';
 /** Written first by `cluster init`, and renamed last. */
 const PLAN_FILE = 'cluster.json.planned';
@@ -98,13 +104,13 @@ export class ClusterFolder implements AsyncDisposable {
   /**
    * Creates it in a directory that is missing or empty, or that has only what an interrupted call has left.
    *
-   * @param settings  the text of settings.yml
+   * @param files     those at its top, such as settings.yml
    * @param contents  the files by their folder
    */
   static async create(
     path: string,
     members: readonly MemberUrls[],
-    settings: string,
+    files: Files,
     contents: (folder: ClusterFolder) => Promise<ReadonlyMap<string, Files>>,
   ): Promise<ClusterFolder> {
     const plan = join(path, PLAN_FILE);
@@ -115,8 +121,8 @@ export class ClusterFolder implements AsyncDisposable {
     const entries = await leftoversIn(path);
     for (const name of entries) if (name !== PLAN_FILE) await rm(join(path, name), { recursive: true });
     await replaceFile(plan, stateText(folder.state));
-    for (const [name, files] of folders) await folder.createFolder(name, files);
-    await replaceFile(folder.at(SETTINGS_FILE), settings);
+    for (const [name, inside] of folders) await folder.createFolder(name, inside);
+    for (const [name, text] of Object.entries(files)) await replaceFile(folder.at(name), text);
     await renameFile(plan, join(path, STATE_FILE));
     return folder;
   }
@@ -290,6 +296,7 @@ async function leftoversIn(path: string): Promise<readonly string[]> {
         ADMIN,
         PLAN_FILE,
         SETTINGS_FILE,
+        ...[BACKUP, BACKUP_KEY_FILE, DEPLOY_FILE, VARIABLES_FILE, '.gitignore'],
         ...(await readState(join(path, PLAN_FILE))).members.map(({ name }) => name),
       ]
     : [];

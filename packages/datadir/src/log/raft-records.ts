@@ -28,6 +28,19 @@ export function decodeMetadata(data: Uint8Array): Metadata {
   return { nodeId: NodeID, clusterId: ClusterID };
 }
 
+/** Reads the metadata from the first bytes of a segment. @returns `undefined` if they have none */
+export function metadataOfSegment(front: Uint8Array): Metadata | undefined {
+  const view = new DataView(front.buffer, front.byteOffset, front.length);
+  try {
+    // It follows the record with the previous segment's checksum. Each has a length of 8 bytes, and is padded to 8.
+    const at = 8 + Math.ceil(view.getUint32(0, true) / 8) * 8;
+    const { type, data } = walpb.Record.decode(front.subarray(at + 8, at + 8 + view.getUint32(at, true)));
+    return Number(type) === METADATA ? decodeMetadata(data) : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
 const ENTRY_TYPES = {
   normal: raft.EntryType.EntryNormal,
   change: raft.EntryType.EntryConfChange,

@@ -1,12 +1,19 @@
 /*
  * Encryption in the format of age (https://age-encryption.org/v1).
  */
-import { Decrypter, Encrypter, identityToRecipient } from 'age-encryption';
+import { Decrypter, Encrypter, generateX25519Identity, identityToRecipient } from 'age-encryption';
 import { BackupError, damaged } from '../errors.js';
 import { decryptByProgram } from './age-program.js';
 import type { Decryptor, Encryptor } from './encryption.js';
 
 const PLUGIN_PREFIX = 'AGE-PLUGIN-';
+
+/** A new secret key as `age-keygen` writes it, and its public key. */
+export async function generateKey(): Promise<{ readonly text: string; readonly recipient: string }> {
+  const identity = await generateX25519Identity();
+  const recipient = await identityToRecipient(identity);
+  return { text: `# public key: ${recipient}\n${identity}\n`, recipient };
+}
 
 /** @throws BackupError `KEY` */
 export function ageEncryptor(publicKeys: readonly string[]): Encryptor {

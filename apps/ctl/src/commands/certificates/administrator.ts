@@ -47,30 +47,39 @@ export class Administrator implements AsyncDisposable {
   readonly #session: Session;
   readonly #invocation: Invocation;
   readonly #folder: ClusterFolder;
+  readonly #timeoutMs: number;
 
-  private constructor(session: Session, invocation: Invocation, folder: ClusterFolder) {
+  private constructor(session: Session, invocation: Invocation, folder: ClusterFolder, timeoutMs: number) {
+    this.#timeoutMs = timeoutMs;
     this.settings = session.settings;
     this.#session = session;
     this.#invocation = invocation;
     this.#folder = folder;
   }
 
-  static async connect(invocation: Invocation, folder: ClusterFolder): Promise<Administrator> {
+  /** @param route  another way to a member than its client URL */
+  static async connect(
+    invocation: Invocation,
+    folder: ClusterFolder,
+    route?: Pick<Settings, 'endpoints' | 'tls'> & { readonly timeoutMs: number },
+  ): Promise<Administrator> {
+    const { timeoutMs = invocation.flags.number('command-timeout'), ...target } = route ?? {};
     const { certFile, keyFile, caFile } = folder.holder(ADMIN, 'client');
     const settings = {
       ...limitsOf(invocation.flags),
       endpoints: folder.state.members.map(({ clientUrl }) => clientUrl),
       tls: readTls({ cert: certFile, key: keyFile, ca: caFile, isInsecure: false }),
       credentials: undefined,
+      ...target,
     };
-    return new Administrator(await Session.open(settings, SILENT), invocation, folder);
+    return new Administrator(await Session.open(settings, SILENT), invocation, folder, timeoutMs);
   }
 
   /** @throws CallError if the cluster refuses; Error with the reason if no member answers */
   async call<Request, Response>(
     method: MethodDefinition<Request, Response>,
     request: DeepPartial<Request>,
-    timeoutMs: number = this.#invocation.flags.number('command-timeout'),
+    timeoutMs: number = this.#timeoutMs,
   ): Promise<Response> {
     for (let retries = 0; ; retries++) {
       try {

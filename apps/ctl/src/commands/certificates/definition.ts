@@ -23,7 +23,46 @@ file for kontikid or etcd, and a README.txt. Nothing is copied or started.
 Specify each member as NAME=HOST[:CLIENT_PORT[:PEER_PORT]][,OTHER_HOST...]. The client port defaults to 2379, and the
 peer port to the client port plus one. Each OTHER_HOST is added to the certificate. Use it for a load balancer, or for
 another address from which the member connects to its peers.
+
+With --backup-machine, the folder is complete for \`cluster deploy\`. It then describes an encrypted backup, keeps an hour
+of history, and enables the audit log.
 `;
+const DEPLOY = `
+Logs in to each machine with the system's ssh, as root or as a user with sudo. It inspects all machines and prints its
+plan. Then it installs the package, copies files, starts a new cluster or member, enables authentication, and starts
+and verifies the backup. Members restart one at a time, and only while the others keep a quorum.
+
+It never deletes or moves data, changes the membership, or creates the cluster a second time. If it is interrupted, run
+it again. The exit code is 1 if a machine or a member is left that does not match the folder.
+`;
+const DEPLOY_EXAMPLES = `  # Set up or upgrade the cluster
+  kontikictl cluster deploy --package kontiki.deb
+
+  # Preview a change of settings.yml
+  kontikictl cluster deploy --dry-run
+
+  # Without a quorum: copy renewed certificates
+  kontikictl cluster deploy --files-only m1 m2 m3`;
+const BACKUP_FLAGS: readonly Flag[] = [
+  { name: 'backup-machine', type: 'string', usage: 'host or member on which cluster deploy runs the backup service' },
+  {
+    name: 'backup-to',
+    type: 'string',
+    initial: '/var/lib/kontiki-backup',
+    usage: 'a directory on that machine, or s3://bucket/prefix',
+  },
+  {
+    name: 'backup-recipient',
+    type: 'strings',
+    usage: 'age public key (age1…) to encrypt the backup with (default: generate a key)',
+  },
+  {
+    name: 'backup-variables',
+    type: 'string',
+    usage: "file with AWS_… variables for s3:// (default: use the machine's instance role)",
+  },
+  { name: 'no-compaction', type: 'bool', usage: 'with --backup-machine: leave compaction to a Kubernetes API server' },
+];
 const ISSUE = `
 Writes the client's files to a new subfolder of the cluster folder. Existing roles and passwords are never changed. If
 the command is interrupted, run it again.
@@ -72,10 +111,34 @@ export const clusterCommand: Command = {
       use: 'init <name=host>...',
       summary: 'Writes certificates and configuration files for a new cluster',
       description: INIT,
-      examples: 'kontikictl cluster init m1=10.0.0.1 m2=10.0.0.2 m3=10.0.0.3',
-      flags: [DIR, VALID_FOR, ...existingCa('an existing CA to use, which is copied into the folder with its key')],
+      examples: 'kontikictl cluster init m1=10.0.0.1 m2=10.0.0.2 m3=10.0.0.3 --backup-machine 10.0.0.9',
+      flags: [
+        DIR,
+        VALID_FOR,
+        ...existingCa('an existing CA to use, which is copied into the folder with its key'),
+        ...BACKUP_FLAGS,
+      ],
       check: (args) => (args.length > 0 ? undefined : 'name the members, as in m1=10.0.0.1 m2=10.0.0.2 m3=10.0.0.3'),
       load: async () => explained((await import('./init.js')).init),
+    },
+    {
+      use: 'deploy [--files-only name...]',
+      summary: 'Makes the machines match the cluster folder, over SSH',
+      description: DEPLOY,
+      examples: DEPLOY_EXAMPLES,
+      flags: [
+        DIR,
+        { name: 'package', type: 'string', usage: 'Debian package to install (default: use the installed programs)' },
+        { name: 'dry-run', type: 'bool', usage: 'print the plan, and change nothing' },
+        { name: 'ssh-user', type: 'string', usage: 'user on the machines (default: as in your SSH configuration)' },
+        { name: 'start', type: 'strings', usage: 'stopped members to start, or `backup`' },
+        { name: 'files-only', type: 'bool', usage: 'only install and copy for the named members; needs no quorum' },
+        { name: 'allow-downtime', type: 'bool', usage: 'restart members even if the others then have no quorum' },
+        { name: 'allow-downgrade', type: 'bool', usage: 'install a package that is older than the installed one' },
+        { name: 'overwrite', type: 'bool', usage: 'replace files that were not deployed from this folder' },
+        { name: 'wait', type: 'duration', initial: 300_000, usage: 'time that a member or the backup gets to start' },
+      ],
+      load: async () => explained((await import('./deploy.js')).deploy),
     },
     {
       use: 'enable-auth',

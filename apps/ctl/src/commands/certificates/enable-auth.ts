@@ -3,8 +3,9 @@ import { existsSync } from 'node:fs';
 import { readPasswordFile } from '@kontiki/daemon/flags';
 import { commonNameOf, readCertificates } from '@kontiki/daemon/tls';
 import { rpc } from '@kontiki/proto';
-import { ADMIN } from '../../certificates/cluster-folder.js';
+import { ADMIN, type ClusterFolder } from '../../certificates/cluster-folder.js';
 import { replaceFile } from '../../certificates/durable-files.js';
+import { loginsWith } from '../../certificates/issued-logins.js';
 import type { Run } from '../../command-line/command.js';
 import { Administrator, openFolder } from './administrator.js';
 
@@ -12,14 +13,31 @@ const { methods } = rpc.AuthDefinition;
 /** The members may have been started a moment ago. */
 const START_MS = 30_000;
 
-/** Each call is skipped or harmless if it was made before, so the command can be repeated. */
 export const enableAuth: Run = async (invocation) => {
   const { flags, host } = invocation;
   await using folder = await openFolder(invocation);
   await using admin = await Administrator.connect(invocation, folder);
   await admin.members(flags.isSet('command-timeout') ? undefined : START_MS);
+  host.stdout.write(`${await enableAuthentication(admin, folder)}\n`);
+};
+
+/**
+ * Each call is skipped or harmless if it was made before, so this can be repeated.
+ *
+ * @param backupUser  is created with the role root, unless authentication is already enabled
+ * @returns a sentence for the operator
+ */
+export async function enableAuthentication(
+  admin: Administrator,
+  folder: ClusterFolder,
+  backupUser?: string,
+): Promise<string> {
   const passwordFile = folder.at(ADMIN, 'password');
   if (!(await admin.isAuthEnabled())) {
+    if (backupUser !== undefined && !(await admin.users()).includes(backupUser)) {
+      await folder.update({ logins: await loginsWith(folder, folder.state.signer, backupUser) });
+      await admin.call(methods.userAdd, { name: backupUser, options: { noPassword: true } });
+    }
     const users = await admin.users();
     for (const { name, kind, certFile } of await folder.holders()) {
       const user = commonNameOf((await readCertificates(certFile))[0]!);
@@ -35,10 +53,11 @@ export const enableAuth: Run = async (invocation) => {
     const { roles } = await admin.call(methods.roleList, {});
     if (!roles.includes('root')) await admin.call(methods.roleAdd, { name: 'root' });
     await admin.call(methods.userGrantRole, { user: 'root', role: 'root' });
+    if (backupUser !== undefined) await admin.call(methods.userGrantRole, { user: backupUser, role: 'root' });
     await admin.call(methods.authEnable, {});
   }
   // Only root may ask this.
   await admin.users();
   const password = existsSync(passwordFile) ? `, and ${passwordFile} has the password` : '';
-  host.stdout.write(`Authentication is enabled. The certificate in ${folder.at(ADMIN)} logs in as root${password}.\n`);
-};
+  return `Authentication is enabled. The certificate in ${folder.at(ADMIN)} logs in as root${password}.`;
+}

@@ -3,8 +3,11 @@ import { join } from 'node:path';
 import { pemOf } from '../../certificates/chain.js';
 import {
   ADMIN,
+  BACKUP,
+  BACKUP_KEY_FILE,
   ClusterFolder,
   checkNewName,
+  DEPLOY_FILE,
   SETTINGS_FILE,
   shellWord,
   trustedPart,
@@ -19,9 +22,10 @@ import {
 } from '../../certificates/folder-files.js';
 import { checkMembers, parseMember } from '../../certificates/member-address.js';
 import { parseSettings } from '../../certificates/settings-text.js';
-import { configure, DEFAULT_SETTINGS } from '../../certificates/shared-settings.js';
+import { configure } from '../../certificates/shared-settings.js';
 import type { Run } from '../../command-line/command.js';
 import { CONNECTION_FLAGS, lifetimeOf, refuseFlags } from './flag-values.js';
+import { initialFiles } from './init-backup.js';
 import { nextAuthority } from './open-authority.js';
 
 export const init: Run = async (invocation) => {
@@ -32,22 +36,39 @@ export const init: Run = async (invocation) => {
   for (const { name } of members) checkNewName(name);
   checkMembers(members);
   const validMs = lifetimeOf(flags);
-  const folder = await ClusterFolder.create(flags.text('dir'), members, DEFAULT_SETTINGS, async (planned) => {
+  const files = await initialFiles(flags);
+  const isForDeploy = DEPLOY_FILE in files;
+  if (isForDeploy && members.some(({ name }) => name.toLowerCase() === BACKUP)) {
+    throw new Error(`the name ${BACKUP} is that of the backup service: choose another`);
+  }
+  const folder = await ClusterFolder.create(flags.text('dir'), members, files, async (planned) => {
     const authority = await nextAuthority(invocation);
     const { chain, keyText } = authority;
     const bootstrap: Bootstrap = { members, state: 'new', token: `cluster-${randomBytes(8).toString('hex')}` };
     const options = { authority, trusted: trustedPart(chain, 'member'), validMs };
-    const shared = parseSettings(DEFAULT_SETTINGS);
+    const shared = parseSettings(files[SETTINGS_FILE]!);
     const folders = new Map<string, Files>([[join('ca', '1'), { 'ca.crt': pemOf(chain), 'ca.key': keyText }]]);
     for (const member of members) {
       const config = configure(configuration(member, bootstrap), member.name, { shared });
       folders.set(member.name, await memberFiles(member, { ...options, config }));
+    }
+    if (isForDeploy) {
+      const backup = await authority.issue({ CN: BACKUP }, { hosts: [], usages: ['client'] }, validMs);
+      folders.set(BACKUP, clientFiles(backup, chain, planned.environment(BACKUP)));
     }
     const root = await authority.issue({ CN: 'root' }, { hosts: [], usages: ['client'] }, validMs);
     return folders.set(ADMIN, clientFiles(root, chain, planned.environment(ADMIN)));
   });
   if (members.length % 2 === 0) {
     host.stderr.write(`Warning: ${members.length} members survive no more failures than ${members.length - 1}\n`);
+  }
+  if (isForDeploy) {
+    const key = `${folder.at(BACKUP_KEY_FILE)} decrypts the backups. After deploying, move it to a safe place.\n`;
+    return host.stdout.write(`1. Check ${folder.at(SETTINGS_FILE)} and ${folder.at(DEPLOY_FILE)}.
+2. Install and start everything: ${folder.command('cluster deploy --package kontiki_*.deb')}
+3. Work as root: . ${shellWord(folder.at(ADMIN, 'env'))}
+${BACKUP_KEY_FILE in files ? key : ''}Keep ${folder.path} secret and backed up: it has the key of the CA.
+`);
   }
   const starts = members.map(({ name, hosts }) => `   ${folder.at(name)} to ${hosts[0]}: ${startCommand(name)}\n`);
   host.stdout.write(`1. Copy each member's folder to its machine, and start the member beside the folder:

@@ -6,12 +6,13 @@ import { formatDuration } from '@kontiki/std';
 import { Checksum } from '../../backup/hashes.js';
 import type { Run } from '../../command-line/command.js';
 import { badArguments, Exit, ExitCode } from '../../exit.js';
+import type { Host } from '../../host.js';
 import { humanBytes } from '../../human-bytes.js';
-import type { Log } from '../../log.js';
+import { Log } from '../../log.js';
 import { openProgress } from '../../progress.js';
 import { toCallError } from '../../session/call-error.js';
 import { Session } from '../../session/session.js';
-import { systemMessage } from '../../session/settings.js';
+import { type Settings, systemMessage } from '../../session/settings.js';
 import { openSnapshotTarget } from '../storage/snapshot-object.js';
 import { prepare } from '../with-session.js';
 import { BufferCollector } from './buffer-collector.js';
@@ -39,55 +40,75 @@ export const save: Run = async (invocation) => {
   await using session = await Session.open({ ...settings, endpoints: [endpoint] }, log).catch((error: Error) => {
     throw interrupted(error.message, error);
   });
-  let version = '';
-  async function* receive(): AsyncGenerator<Uint8Array, void, undefined> {
-    const startedMs = host.now();
-    const bar = await openProgress(host, 'snapshot');
-    log.write('info', 'fetching snapshot', { endpoint });
-    const database = new Checksum();
-    const collector = new BufferCollector();
-    let tail = Buffer.alloc(0);
-    try {
-      // Without a limit of the user's it may take as long as it needs.
-      const stream = await session.stream(SNAPSHOT, flags.isSet('command-timeout') ? limited : {});
-      stream.send(requestType.encode(requestType.create()).finish());
-      stream.end();
-      for (let messages = await stream.receive(); messages !== undefined; messages = await stream.receive()) {
-        for (const { blob, remainingBytes, version: named } of messages.map((each) => responseType.decode(each))) {
-          version ||= named;
-          // The last bytes may be the checksum. Only they are copied.
-          const isLong = blob.length >= CHECKSUM_BYTES;
-          if (isLong) database.add(tail);
-          const joined = isLong ? blob : Buffer.concat([tail, blob]);
-          tail = Buffer.from(joined.subarray(-CHECKSUM_BYTES));
-          database.add(joined.subarray(0, joined.length - tail.length));
-          yield blob;
-          collector.add(blob.length);
-          bar.update(database.bytes, database.bytes + remainingBytes);
-        }
-      }
-    } catch (error) {
-      const cause = toCallError(error);
-      throw interrupted(cause.message, cause);
-    } finally {
-      bar.close();
-    }
-    const bytes = database.bytes + tail.length;
-    if (bytes % PAGE_BYTES !== CHECKSUM_BYTES) throw interrupted(`sha256 checksum not found [bytes: ${bytes}]`);
-    if (database.hex() !== tail.toString('hex'))
-      throw interrupted('the snapshot does not have the sha256 that the member has sent');
-    const took = formatDuration(host.now() - startedMs);
-    log.write('info', 'fetched snapshot', {
-      endpoint,
-      size: humanBytes(bytes),
-      took,
-      'etcd-version': version,
-    });
-  }
-  await (upload === undefined ? writeFile(path, encode(receive()), log) : upload(encode(receive())));
+  // Without a limit of the user's it may take as long as it needs.
+  const source = { session, host, log, limit: flags.isSet('command-timeout') ? limited : {}, version: '' };
+  await (upload === undefined ? writeFile(path, encode(receive(source)), log) : upload(encode(receive(source))));
   log.write('info', 'saved', { path });
+  const { version } = source;
   host.stdout.write(`Snapshot saved at ${path}\n${version === '' ? '' : `Server version ${version}\n`}`);
 };
+
+/** Saves a snapshot of the only endpoint, and logs nothing. @throws Exit */
+export async function saveSnapshotFile(settings: Settings, host: Host, path: string): Promise<void> {
+  const log = new Log({ write: () => {} });
+  await using session = await Session.open(settings, log);
+  await writeFile(path, receive({ session, host, log, limit: {}, version: '' }), log);
+}
+
+interface Source {
+  readonly session: Session;
+  readonly host: Host;
+  readonly log: Log;
+  readonly limit: { readonly timeoutMs?: number };
+  /** The server's version, once it has sent one. */
+  version: string;
+}
+
+async function* receive(source: Source): AsyncGenerator<Uint8Array, void, undefined> {
+  const { session, host, log, limit } = source;
+  const [endpoint] = session.settings.endpoints;
+  const startedMs = host.now();
+  const bar = await openProgress(host, 'snapshot');
+  log.write('info', 'fetching snapshot', { endpoint });
+  const database = new Checksum();
+  const collector = new BufferCollector();
+  let tail = Buffer.alloc(0);
+  try {
+    const stream = await session.stream(SNAPSHOT, limit);
+    stream.send(requestType.encode(requestType.create()).finish());
+    stream.end();
+    for (let messages = await stream.receive(); messages !== undefined; messages = await stream.receive()) {
+      for (const { blob, remainingBytes, version: named } of messages.map((each) => responseType.decode(each))) {
+        source.version ||= named;
+        // The last bytes may be the checksum. Only they are copied.
+        const isLong = blob.length >= CHECKSUM_BYTES;
+        if (isLong) database.add(tail);
+        const joined = isLong ? blob : Buffer.concat([tail, blob]);
+        tail = Buffer.from(joined.subarray(-CHECKSUM_BYTES));
+        database.add(joined.subarray(0, joined.length - tail.length));
+        yield blob;
+        collector.add(blob.length);
+        bar.update(database.bytes, database.bytes + remainingBytes);
+      }
+    }
+  } catch (error) {
+    const cause = toCallError(error);
+    throw interrupted(cause.message, cause);
+  } finally {
+    bar.close();
+  }
+  const bytes = database.bytes + tail.length;
+  if (bytes % PAGE_BYTES !== CHECKSUM_BYTES) throw interrupted(`sha256 checksum not found [bytes: ${bytes}]`);
+  if (database.hex() !== tail.toString('hex'))
+    throw interrupted('the snapshot does not have the sha256 that the member has sent');
+  const took = formatDuration(host.now() - startedMs);
+  log.write('info', 'fetched snapshot', {
+    endpoint,
+    size: humanBytes(bytes),
+    took,
+    'etcd-version': source.version,
+  });
+}
 
 async function writeFile(path: string, chunks: AsyncIterable<Uint8Array>, log: Log): Promise<void> {
   const partPath = `${path}.part`;
