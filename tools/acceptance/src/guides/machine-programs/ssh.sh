@@ -1,11 +1,18 @@
-# ssh [root@]HOST COMMAND...: runs the command with the network and the files of that machine.
+# ssh [OPTION...] [root@]HOST COMMAND...: runs the command with the network and the files of that machine.
+while [[ $1 = -* ]]; do
+  if [[ $1 = -[lSo] ]]; then shift; fi
+  shift
+done
 host=${1#root@}
 target=$SANDBOX/machines/$host
 home=$target/root
 if [ "$host" = localhost ]; then
   target=$SANDBOX home=$SANDBOX/operator pid=$$
-else
+elif [ -e "$target.pid" ]; then
   pid=$(< "$target.pid")
+else
+  echo "ssh: connect to host $host port 22: No route to host" >&2
+  exit 255
 fi
 
 if [ -z "$SERVICE_USER" ]; then
@@ -23,5 +30,4 @@ fi
 
 command=${*:2}
 for folder in etc var; do command=${command//"$SANDBOX/$folder/"/"$target/$folder/"}; done
-cd "$home"
-exec nsenter --target "$pid" --net env -i PATH="$PATH" HOME="$home" MACHINE="$target" sh -c "$command"
+exec nsenter --target "$pid" --net --mount --wd="$home" env -i PATH="$PATH" HOME="$home" MACHINE="$target" sh -c "$command"

@@ -3,11 +3,17 @@
 name=${!#}
 unit=$MACHINE/units/$name
 [[ $name = *.timer ]] || unit+=.service
-[ -e "$unit" ] || fail "Unit $name not found."
+if [ ! -e "$unit" ]; then
+  [ "$1" = show ] || fail "Unit $name not found."
+  printf 'LoadState=not-found\nActiveState=inactive\n'
+  exit
+fi
 log=$MACHINE/var/log/$name.log
 state=$MACHINE/$name
 
 setting() { sed -n "s/^$1=//p" "$unit" | tr -d '"' | sed -E "s#/(etc|var)/#$MACHINE&#g"; }
+
+unquote() { sed -E '/^\w*="/ { s/="(.*)"$/=\1/; s/\\(["\\$`])/\1/g }'; }
 
 is_running() { [ -e "$state.pid" ] && grep -qs '^State:\s[^Z]' "/proc/$(< "$state.pid")/status"; }
 
@@ -26,10 +32,16 @@ listen_for_notifications() {
 
 launch() {
   if [[ $name = *.timer ]] || is_running; then return; fi
-  local user file variables
+  local user file variables command value
   user=$(setting User)
   file=$(setting EnvironmentFile)
-  mapfile -t variables < <(setting Environment; grep -s '^\w*=' "${file#-}")
+  mapfile -t variables < <(setting Environment; grep -s '^\w*=' "${file#-}" | unquote)
+  command=$(setting ExecStart)
+  # systemd splits the value of a variable into words, and respects quotes.
+  while [[ $command =~ \$([A-Z_]+_FLAGS) ]]; do
+    value=$(printf '%s\n' "${variables[@]}" | sed -n "s/^${BASH_REMATCH[1]}=//p" | tail -n 1)
+    command=${command/"${BASH_REMATCH[0]}"/"$value"}
+  done
   if [ "$(setting Type)" = notify ]; then
     listen_for_notifications
     variables+=("NOTIFY_SOCKET=$MACHINE/notify")
@@ -37,8 +49,19 @@ launch() {
   mkdir -p "$MACHINE/var/lib/$(setting StateDirectory)"
   cd "$(setting WorkingDirectory)"
   env -i PATH="$PATH" HOME="$MACHINE/var/lib/$user" MACHINE="$MACHINE" SERVICE_USER="$user" "${variables[@]}" \
-    sh -fc "exec $(setting ExecStart)" < /dev/null >> "$log" 2>&1 &
+    sh -fc "exec $command" < /dev/null >> "$log" 2>&1 &
   echo $! > "$state.pid"
+}
+
+show() {
+  local active=inactive
+  if is_running; then
+    active=active
+    [ "$(setting Type)" != notify ] || grep -q READY=1 "$state.notified" || active=activating
+  elif [ -e "$state.pid" ]; then
+    active=failed
+  fi
+  printf 'LoadState=loaded\nActiveState=%s\nInvocationID=%s\n' $active "$(cat "$state.pid" 2> /dev/null)"
 }
 
 start() {
@@ -66,6 +89,9 @@ case ${*:1:$#-1} in
   'start --no-block' | 'enable --now --no-block') launch ;;
   stop | 'disable --now') stop ;;
   restart) stop; start ;;
+  'restart --no-block') stop; launch ;;
+  'enable --quiet') ;;
+  'show --property '*) show ;;
   try-restart) if is_running; then stop; start; fi ;;
   'kill --signal KILL') kill -KILL "$(< "$state.pid")" ;;
   *) fail "not supported: $*" ;;

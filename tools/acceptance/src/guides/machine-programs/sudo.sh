@@ -1,0 +1,3 @@
+# sudo COMMAND...: the namespace has only one user.
+[[ $1 != -* ]] || fail "not supported: $*"
+exec "$@"

@@ -1,0 +1,153 @@
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { canCreateMachines } from '../../src/guides/machines.js';
+import { DeployedMachines, MACHINES } from './deployed-machines.js';
+
+const DIR = `"ann's cluster"`;
+const DEPLOY = `kontikictl cluster deploy --dir ${DIR}`;
+const DESTINATION = `/srv-of-ann/it's "the" $backup`;
+
+/** Kills each run when it has finished one step, until a run ends by itself. A snapshot is taken again by each run. */
+const INTERRUPTED = `interrupted() {
+  for run in $(seq 40); do
+    rm -f progress; mkfifo progress
+    "$@" > progress 2>&1 &
+    local pid=$! finished=-1 line
+    while IFS= read -r line; do
+      echo "$line"
+      [[ $line = \\[* && $line != *snapshot* ]] && ((++finished > 0)) && kill -KILL $pid && break
+    done < progress
+    wait $pid; local code=$?
+    [ $code = 137 ] || return $code
+  done
+  return 99
+}`;
+/** Writes through all members until the file `stop` exists, and records each result. */
+const WRITER = `rm -f stop; : > written
+(i=0; until [ -e stop ]; do i=$((i + 1)); kontikictl put load/$i x > /dev/null 2>&1 && echo load/$i >> written; sleep 1; done) &
+writer=$!`;
+
+describe.skipIf(!canCreateMachines())('cluster deploy', () => {
+  let rig;
+  const setQuota = (bytes) => `sed -i 's/^#\\? \\?quota-backend-bytes:.*/quota-backend-bytes: ${bytes}/' ${DIR}/settings.yml`;
+  const configOn = (i) => readFileSync(rig.on(`10.0.0.${i}`, `var/lib/kontiki/m${i}/config.yml`), 'utf8');
+  beforeAll(async () => {
+    rig = await DeployedMachines.create();
+    await rig.run(INTERRUPTED);
+  });
+  afterAll(() => rig[Symbol.asyncDispose]());
+
+  it('changes nothing in a dry run, for the wrong architecture, or while a machine is unreachable', async () => {
+    await rig.run(`kontikictl cluster init --dir ${DIR} m1=10.0.0.1 m2=10.0.0.2 m3=10.0.0.3 --backup-machine 10.0.0.9`);
+    const file = rig.at("ann's cluster/deploy.yml");
+    const to = `backup-to: ${JSON.stringify(`/var${DESTINATION}`)}`;
+    writeFileSync(file, readFileSync(file, 'utf8').replace(/^backup-to:.*/m, () => to));
+    await rig.run(`cp -a ${DIR} first-copy && cp kontiki_1_all.deb "the package's.deb"`);
+    rig.writePackage('other.deb', { version: '1', architecture: 's390x' });
+
+    expect(await rig.run(`${DEPLOY} --package kontiki_1_all.deb --dry-run`)).toMatch(/m1 on 10.0.0.1: install kontiki 1/);
+    expect(await rig.run(`${DEPLOY} --package other.deb`, 1)).toMatch(/this one is for s390x/);
+    expect(await rig.run(`${DEPLOY} --package ${DIR}/deploy.yml`, 1)).toMatch(/--package must name/);
+    expect(await rig.run(DEPLOY, 1)).toMatch(/lacks the unit kontikid.service. Add --package/);
+    const down = await rig.run(`mv ../machines/10.0.0.3.pid ../down; ${DEPLOY} --package kontiki_1_all.deb`, 1);
+    await rig.run('mv ../down ../machines/10.0.0.3.pid');
+    expect(down).toMatch(/No route to host[^]*Make 10.0.0.3 reachable/);
+    for (const machine of MACHINES) expect(readdirSync(rig.on(machine, 'var/lib'))).toEqual(['dpkg']);
+    await rig.run(`diff -r -x .lock ${DIR} first-copy`);
+  });
+
+  it('founds the cluster although each run is killed after one step', async () => {
+    const text = await rig.run(`interrupted ${DEPLOY} --package "the package's.deb"`);
+    expect(text.match(/^Inspecting/gm)?.length).toBeGreaterThan(10);
+    expect(text).toContain(`${DESTINATION} is sound`);
+    expect(text).toContain('backup.key decrypts the snapshot');
+    expect(await rig.run(`. ${DIR}/admin/env && kontikictl put greeting hello && kontikictl auth status`)).toContain('Status: true');
+    for (const i of [1, 2, 3]) expect(configOn(i)).toMatch(/^initial-cluster-state: existing$/m);
+    const secrets = `<(grep -hv '^[-#]' ${DIR}/backup.key ${DIR}/ca/1/ca.key ${DIR}/admin/client.key)`;
+    expect(await rig.run(`grep -rlFf ${secrets} ../machines/*/{etc,var,root}`, 1)).toBe('');
+  });
+
+  it('does nothing a second time, also from a copy that was saved before the first', async () => {
+    const before = rig.processes();
+    expect(await rig.run(`${DEPLOY} --package kontiki_1_all.deb`)).toContain('Nothing to do');
+    expect(await rig.run('kontikictl cluster deploy --dir first-copy')).not.toMatch(/ on 10\./);
+    expect(rig.processes()).toEqual(before);
+  });
+
+  it('excludes a second run', async () => {
+    await rig.run(`exec 8> ../machines/10.0.0.2/run/kontiki-deploy.lock && flock 8`);
+    expect(await rig.run(`${DEPLOY} 8>&-`, 1)).toContain('another deployment is running on 10.0.0.2');
+    await rig.run('exec 8>&-');
+  });
+
+  it('upgrades and changes a setting although each run is killed, and loses no write', async () => {
+    rig.writePackage('new.deb', { version: '2' });
+    const before = rig.processes();
+    await rig.run(`${WRITER}\n${setQuota(3000000000)}\ninterrupted ${DEPLOY} --package new.deb`);
+    await rig.run('touch stop; wait $writer');
+    expect(rig.processes().filter((pid) => before.includes(pid))).toEqual([]);
+    const stored = (await rig.run('kontikictl get load/ --prefix --keys-only')).split('\n');
+    const written = readFileSync(rig.at('written'), 'utf8').trim().split('\n');
+    expect(written[0]).toMatch(/^load/);
+    expect(stored).toEqual(expect.arrayContaining(written));
+    expect((await rig.run('kontikictl endpoint status --write-out json')).match(/"dbSizeQuota":3000000000/g)).toHaveLength(3);
+    await rig.run(`kontikictl snapshot status ${DIR}/before-upgrade.db`);
+    expect(await rig.run(`${DEPLOY} --package kontiki_1_all.deb`, 1)).toContain('add --allow-downgrade');
+  });
+
+  it('refuses an outdated folder, which works again after the printed steps', async () => {
+    const text = await rig.run('kontikictl cluster deploy --dir first-copy', 1);
+    expect(text).toMatch(/which this folder does not know[^]*set quota-backend-bytes: "3000000000" in settings.yml/);
+    const before = rig.processes();
+    await rig.run(`echo 'quota-backend-bytes: "3000000000"' >> first-copy/settings.yml`);
+    await rig.run('kontikictl cluster deploy --dir first-copy');
+    await rig.run(DEPLOY);
+    expect(rig.processes()).toEqual(before);
+  });
+
+  it('refuses a file that was edited on a machine, which the printed command adopts', async () => {
+    await rig.run(`ssh 10.0.0.2 'echo >> /var/lib/kontiki/m2/ca.crt'`);
+    const [fetch] = /^ {2}ssh .*/m.exec(await rig.run(DEPLOY, 1));
+    await rig.run(`${fetch} && ${DEPLOY}`);
+  });
+
+  it('puts the previous settings back if a member does not start, and leaves the others alone', async () => {
+    const before = { configs: [1, 2, 3].map(configOn), processes: rig.processes() };
+    await rig.run(`cp ${DIR}/settings.yml good.yml; sed -i 's|^audit-log:.*|audit-log: /proc/none/MEMBER.log|' ${DIR}/settings.yml`);
+    const text = await rig.run(DEPLOY, 1);
+    expect(text).toMatch(/has failed \(m. on 10.0.0..: restart\)[^]*last log lines[^]*\/proc\/none[^]*previous settings again/);
+    expect([1, 2, 3].map(configOn)).toEqual(before.configs);
+    expect(rig.processes().filter((pid) => !before.processes.includes(pid))).toHaveLength(1);
+    await rig.run(`cp good.yml ${DIR}/settings.yml && ${DEPLOY} && kontikictl endpoint health`);
+  });
+
+  it('starts a stopped member or backup only when it is named, and restarts no other meanwhile', async () => {
+    await rig.run('ssh 10.0.0.3 systemctl stop kontikid; ssh 10.0.0.9 systemctl stop kontiki-backup');
+    expect(await rig.run(DEPLOY, 1)).toMatch(/add --start backup[^]*add --start m3/);
+    expect(await rig.run(`${setQuota(4000000000)}; ${DEPLOY}`, 1)).toContain('the others have no quorum');
+    expect(configOn(1)).toContain('3000000000');
+    await rig.run(`${setQuota(3000000000)}; ${DEPLOY} --start m3,backup && kontikictl endpoint health`);
+  });
+
+  it('never creates the deleted user of the backup again, and takes another client', async () => {
+    const text = await rig.run(`kontikictl user delete backup; ${DEPLOY}`, 1);
+    expect(text).toMatch(/cert issue NAME --role root.*backup-client: NAME/);
+    await rig.run(`kontikictl cert issue backup2 --role root --dir ${DIR}`);
+    await rig.run(`sed -i 's/^backup-client:.*/backup-client: backup2/' ${DIR}/deploy.yml && ${DEPLOY}`);
+    expect(await rig.run('kontikictl user list')).toBe('backup2\nroot\n');
+  });
+
+  it('does not touch the cluster from the folder of another one, and founds none on wiped disks', async () => {
+    await rig.run('kontikictl cluster init --dir other m1=10.0.0.1 m2=10.0.0.2 m3=10.0.0.3');
+    const foreign = await rig.run('kontikictl cluster deploy --dir other --overwrite', 1);
+    expect(foreign).toContain('a cluster that this folder does not describe');
+    for (const machine of MACHINES.slice(0, 3)) {
+      await rig.run(`ssh ${machine} systemctl stop kontikid`);
+      rmSync(rig.on(machine, 'var/lib/kontiki'), { recursive: true });
+    }
+    for (const dir of [DIR, 'other']) {
+      const text = await rig.run(`kontikictl cluster deploy --dir ${dir} --start m1,m2,m3 --overwrite`, 1);
+      expect(text.match(/has no data in/g)).toHaveLength(3);
+    }
+  });
+});
