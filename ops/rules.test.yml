@@ -370,6 +370,57 @@ tests:
         exp_samples:
           - { labels: '{alertname="KontikiCertificateExpiresSoon", cluster="bad"}', value: 2 }
           - { labels: '{alertname="KontikiCertificateExpiring", cluster="bad"}', value: 1 }
+  - name: a CA ends within 180 days
+    interval: 1m
+    input_series:
+      # 179 of 3650 days are left.
+      - series: 'kontiki_server_certificate_start_timestamp_seconds{job="kontiki", cluster="bad", kind="ca"}'
+        values: -299894400+0x30
+      - series: 'kontiki_server_certificate_expiry_timestamp_seconds{job="kontiki", cluster="bad", kind="ca"}'
+        values: 15465600+0x30
+      # 181 of 3650 days.
+      - series: 'kontiki_server_certificate_start_timestamp_seconds{job="kontiki", cluster="good", kind="ca"}'
+        values: -299721600+0x30
+      - series: 'kontiki_server_certificate_expiry_timestamp_seconds{job="kontiki", cluster="good", kind="ca"}'
+        values: 15638400+0x30
+      # 120 of 365 days.
+      - series: 'kontiki_server_certificate_start_timestamp_seconds{job="kontiki", cluster="good", kind="intermediate"}'
+        values: -21168000+0x30
+      - series: 'kontiki_server_certificate_expiry_timestamp_seconds{job="kontiki", cluster="good", kind="intermediate"}'
+        values: 10368000+0x30
+      # It ends with the CA, which has the alert.
+      - series: 'kontiki_server_certificate_start_timestamp_seconds{job="kontiki", cluster="good", kind="certificate"}'
+        values: -299894400+0x30
+      - series: 'kontiki_server_certificate_expiry_timestamp_seconds{job="kontiki", cluster="good", kind="certificate"}'
+        values: 15465600+0x30
+    promql_expr_test:
+      - expr: count by (alertname, cluster) (ALERTS{alertstate="firing"})
+        eval_time: 15m
+        exp_samples:
+          - { labels: '{alertname="KontikiCertificateExpiresSoon", cluster="bad"}', value: 1 }
+  - name: the certificate of a connected client ends soon
+    interval: 1m
+    input_series:
+      # 20 of 365 days are left.
+      - series: 'kontiki_server_client_certificate_start_timestamp_seconds{job="kontiki", cluster="bad", name="shop"}'
+        values: -29808000+0x30
+      - series: 'kontiki_server_client_certificate_expiry_timestamp_seconds{job="kontiki", cluster="bad", name="shop"}'
+        values: 1728000+0x30
+      # 40 of 365 days.
+      - series: 'kontiki_server_client_certificate_start_timestamp_seconds{job="kontiki", cluster="good"}'
+        values: -28080000+0x30
+      - series: 'kontiki_server_client_certificate_expiry_timestamp_seconds{job="kontiki", cluster="good"}'
+        values: 3456000+0x30
+      # The connection has outlived a certificate for a day.
+      - series: 'kontiki_server_client_certificate_start_timestamp_seconds{job="kontiki", cluster="good", name="rotating"}'
+        values: -172800+0x30
+      - series: 'kontiki_server_client_certificate_expiry_timestamp_seconds{job="kontiki", cluster="good", name="rotating"}'
+        values: -86400+0x30
+    promql_expr_test:
+      - expr: count by (alertname, cluster) (ALERTS{alertstate="firing"})
+        eval_time: 15m
+        exp_samples:
+          - { labels: '{alertname="KontikiClientCertificateExpiresSoon", cluster="bad"}', value: 1 }
 
   - name: a prefix is near its quota
     interval: 1m

@@ -67,14 +67,15 @@ const slowFsyncs = (count: number): Change => ({
     { seconds: Number.POSITIVE_INFINITY, count: 100 },
   ],
 });
-const validFor = (fromDays: number, untilDays: number): Change => ({
-  expiries: [
-    { kind: 'certificate', name: 'c', fromMs: NOW_MS + fromDays * DAY_MS, untilMs: NOW_MS + untilDays * DAY_MS },
-  ],
+const validFor = (fromDays: number, untilDays: number, kind = 'certificate'): Change => ({
+  expiries: [{ kind, name: 'c', fromMs: NOW_MS + fromDays * DAY_MS, untilMs: NOW_MS + untilDays * DAY_MS }],
 });
 
 it.each<[string, Changes]>([
   ['a healthy cluster', {}],
+  ['a CA with more than 180 days left', { c: validFor(-3469, 181, 'ca') }],
+  ['a CA for a year, with a third of it left', { c: validFor(-245, 120, 'ca') }],
+  ['a long-lived certificate with more than 30 days left', { c: validFor(-3471, 179) }],
   ['peer ports behind a firewall', { all: { peer: 'refused' } }],
   ['members without a route from here', { all: { peer: 'unreachable' }, b: { client: 'unreachable' } }],
   ['a rolling restart', { a: { leaderChanges: 5, startedMs: NOW_MS - 90_000 } }],
@@ -125,6 +126,7 @@ it.each<[string, Changes]>([
   ['security-advisories', { all: { kontikiVersion: '0.3.0' } }],
   ['clock-skew', { all: { clockOffsetMs: [0, 1000] }, c: { clockOffsetMs: [60_000, 61_000] } }],
   ['certificate-expiring', { c: validFor(-363, 2) }],
+  ['certificate-expiring', { c: validFor(-3471, 179, 'ca') }],
   ['certificate-expired', { c: validFor(-365, -1) }],
   ['none-serving', { all: { client: 'silent' } }],
   ['endpoint-failed', { all: down }],

@@ -1,4 +1,6 @@
 const EXPIRY_WARNING_MS = 30 * 86_400_000;
+/** Every client needs the renewed CA, which takes planning. */
+const CA_EXPIRY_WARNING_MS = 180 * 86_400_000;
 
 export interface Alarm {
   /** `0` if it concerns the whole cluster. */
@@ -59,12 +61,19 @@ export function assessHealth<Member extends MemberHealth>(
   };
 }
 
-/** A certificate is `due` in its last 30 days. A `short-lived` one is due only in the last quarter of its lifetime. */
-export function expiryStateOf({ fromMs, untilMs }: Expiry, nowMs: number): 'valid' | 'short-lived' | 'due' | 'expired' {
+/**
+ * A certificate is `due` in its last 30 days, and a CA in its last 180, but neither before the last quarter of its
+ * lifetime. Until then, one with less than 30 days left is `short-lived`.
+ */
+export function expiryStateOf(
+  { kind, fromMs, untilMs }: Expiry,
+  nowMs: number,
+): 'valid' | 'short-lived' | 'due' | 'expired' {
   const leftMs = untilMs - nowMs;
   if (leftMs < 0) return 'expired';
-  if (leftMs >= EXPIRY_WARNING_MS) return 'valid';
-  return leftMs < (untilMs - fromMs) / 4 ? 'due' : 'short-lived';
+  const warningMs = kind === 'ca' || kind === 'intermediate' ? CA_EXPIRY_WARNING_MS : EXPIRY_WARNING_MS;
+  if (leftMs < Math.min(warningMs, (untilMs - fromMs) / 4)) return 'due';
+  return leftMs < EXPIRY_WARNING_MS ? 'short-lived' : 'valid';
 }
 
 /**

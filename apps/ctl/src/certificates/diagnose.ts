@@ -1,6 +1,7 @@
 import type { X509Certificate } from 'node:crypto';
 import { isIP } from 'node:net';
 import { ChainVerifier, PeerCertificate, type Purpose, readFields } from '@kontiki/daemon/tls';
+import { expiryStateOf } from '@kontiki/diagnosis';
 import { type Chain, endOf, isSelfSigned, pathOf, pemOf, timeText, titleOf } from './chain.js';
 
 /** OpenSSL refuses shorter keys. */
@@ -50,7 +51,7 @@ export function diagnose(chain: Chain, requirements: Requirements): readonly Fin
     ...path.slice(1).flatMap(checkIssuer),
     ...checkIdentifiers(path, [...(trusted ?? []), ...chain], remedies),
   ];
-  if (trusted !== undefined && findings.length === 0) {
+  if (trusted !== undefined && findings.every(({ severity }) => severity !== 'error')) {
     const verifier = new ChainVerifier(Buffer.from(pemOf(trusted)));
     // Without a required usage, either will do.
     const { purposes } = readFields(path[0]!);
@@ -78,10 +79,26 @@ export function checkValidity(
     const remedy = `correct the clock of this machine (${timeText(nowMs)}), or that of the issuer and renew it`;
     return [error(`${name} is not valid before ${timeText(fromMs)}`, remedy)];
   }
-  if (untilMs >= nowMs + withinMs) return [];
+  const severity = expirySeverity({ isAuthority, fromMs, untilMs }, { nowMs, withinMs });
+  if (severity === undefined) return [];
   const ofAuthority = isSelfSigned(certificate) ? remedies.renewAuthority : (remedies.renewIntermediate ?? ASK_ISSUER);
   const cause = `${name} ${untilMs < nowMs ? 'expired' : 'expires'} at ${timeText(untilMs)}`;
-  return [error(cause, isAuthority ? ofAuthority : remedies.renew(''))];
+  return [{ severity, cause, remedy: isAuthority ? ofAuthority : remedies.renew('') }];
+}
+
+/** An expiry within `withinMs` is an error. Before that, a CA gets a warning from the day on which `doctor` warns. */
+export function expirySeverity(
+  {
+    isAuthority,
+    fromMs,
+    untilMs,
+  }: { readonly isAuthority: boolean; readonly fromMs: number; readonly untilMs: number },
+  { nowMs, withinMs }: Pick<Requirements, 'nowMs' | 'withinMs'>,
+): Finding['severity'] | undefined {
+  if (untilMs < nowMs + withinMs) return 'error';
+  return isAuthority && expiryStateOf({ kind: 'ca', name: '', fromMs, untilMs }, nowMs) === 'due'
+    ? 'warning'
+    : undefined;
 }
 
 function checkHosts(leaf: X509Certificate, { hosts, remedies }: Requirements): readonly Finding[] {

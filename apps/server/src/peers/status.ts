@@ -32,7 +32,10 @@ export function memberStatusOf(
   member: Parts<'consensus' | 'database' | 'trouble' | 'candidacies'>,
   lifetimes: readonly Lifetime[] = [],
 ): MemberStatus {
-  const [first] = lifetimes.toSorted((a, b) => a.untilMs - b.untilMs);
+  // If a certificate ends with its CA, the CA is reported, because its warning begins earlier.
+  const [first] = lifetimes.toSorted(
+    (a, b) => a.untilMs - b.untilMs || Number(b.kind !== 'certificate') - Number(a.kind !== 'certificate'),
+  );
   const { commit, followers } = member.consensus.raft();
   const candidacy = member.candidacies.own;
   return {

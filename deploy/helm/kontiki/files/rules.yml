@@ -213,6 +213,9 @@ groups:
           kontiki_server_certificate_expiry_timestamp_seconds{job="kontiki"} - time() < 30 * 86400
             < (kontiki_server_certificate_expiry_timestamp_seconds{job="kontiki"}
               - kontiki_server_certificate_start_timestamp_seconds{job="kontiki"}) / 4
+          or kontiki_server_certificate_expiry_timestamp_seconds{job="kontiki", kind=~"ca|intermediate"} - time() < 180 * 86400
+            < (kontiki_server_certificate_expiry_timestamp_seconds{job="kontiki"}
+              - kontiki_server_certificate_start_timestamp_seconds{job="kontiki"}) / 4
         for: 5m
         labels: { severity: warning }
         annotations:
@@ -230,3 +233,17 @@ groups:
           summary: The {{ $labels.kind }} {{ $labels.name }} of {{ $labels.instance }} has {{ $value | humanizeDuration }} left
           description: From its end on, every new connection that needs it fails.
           guide: docs/guides/expired-certificates.md
+      # A connection keeps its first certificate, so clients that rotate short-lived ones are left out.
+      - alert: KontikiClientCertificateExpiresSoon
+        expr: |
+          kontiki_server_client_certificate_expiry_timestamp_seconds{job="kontiki"} - time() < 30 * 86400
+            < (kontiki_server_client_certificate_expiry_timestamp_seconds{job="kontiki"}
+              - kontiki_server_client_certificate_start_timestamp_seconds{job="kontiki"}) / 4
+          and kontiki_server_client_certificate_expiry_timestamp_seconds{job="kontiki"}
+            - kontiki_server_client_certificate_start_timestamp_seconds{job="kontiki"} >= 30 * 86400
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: The certificate of client {{ $labels.name }} at {{ $labels.instance }} has {{ $value | humanizeDuration }} left
+          description: Renew it unless that was done, copy it to the client, and restart the client.
+          guide: docs/guides/tls.md#renew-certificates

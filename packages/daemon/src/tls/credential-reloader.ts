@@ -1,6 +1,7 @@
 import { type Clock, type Logger, messageOf, type Timer } from '@kontiki/std';
 import type { KeyPair } from './context.js';
 import { type CredentialFiles, type Credentials, PARTS, type Part, readCredentials, versionOf } from './credentials.js';
+import { lifetimesOf } from './lifetimes.js';
 
 export interface CredentialReloaderOptions {
   readonly clock: Clock;
@@ -18,6 +19,8 @@ const SETTLE_MS = 50;
 const MAX_WAIT_MS = 1000;
 /** Remaining validity at which warnings begin. */
 const EXPIRES_SOON_MS = 7 * 86_400_000;
+/** The same for a CA, but at most a quarter of its lifetime. The alerts and `doctor` use the same rule. */
+const CA_EXPIRES_SOON_MS = 180 * 86_400_000;
 const WARNING_INTERVAL_MS = 86_400_000;
 
 /**
@@ -39,6 +42,7 @@ export class CredentialReloader {
   /** The check after it, which all who ask in the meantime share. */
   #next: Promise<void> | undefined;
   #warnedMs = Number.NEGATIVE_INFINITY;
+  #authoritiesCheckedMs = Number.NEGATIVE_INFINITY;
 
   private constructor(
     files: CredentialFiles,
@@ -138,8 +142,23 @@ export class CredentialReloader {
     return undefined;
   }
 
+  #warnOfAuthorityExpiry(nowMs: number): void {
+    if (nowMs - this.#authoritiesCheckedMs < WARNING_INTERVAL_MS) return;
+    this.#authoritiesCheckedMs = nowMs;
+    // A bundle of CAs may have many that have expired and are no longer in use.
+    const due = lifetimesOf(this.current).find(
+      ({ kind, fromMs, untilMs }) =>
+        kind !== 'certificate' &&
+        untilMs > nowMs &&
+        untilMs - nowMs < Math.min(CA_EXPIRES_SOON_MS, (untilMs - fromMs) / 4),
+    );
+    if (due !== undefined)
+      this.#logger.warn('a CA expires soon', { name: due.name, 'valid-until': dateOf(due.untilMs) });
+  }
+
   #warnOfExpiry(): void {
     const nowMs = this.#clock.now();
+    this.#warnOfAuthorityExpiry(nowMs);
     if (nowMs - this.#warnedMs < WARNING_INTERVAL_MS) return;
     const { own, dial } = this.current;
     const pairs = [

@@ -407,6 +407,19 @@ describe('the credential reloader', () => {
     expect(reloader.current.own?.cert.toString()).toBe(second.cert);
   });
 
+  it.each([
+    [3650, 181, []],
+    [3650, 179, ['a CA expires soon']],
+    [365, 120, []],
+  ])('warns once a day if a CA for %i days has %i left: %j', async (days, left, warnings) => {
+    const { cert } = await authority.issue({ fromMs: (left - days) * DAY_MS, untilMs: left * DAY_MS });
+    install(await authority.issue({ untilMs: 100 * DAY_MS }));
+    writeFileSync(at('ca'), cert);
+    await start();
+    await checks(3);
+    expect(logged).toEqual(warnings);
+  });
+
   it('warns of an expiring certificate once a day', async () => {
     install(await authority.issue({ untilMs: 3 * DAY_MS }));
     await start();

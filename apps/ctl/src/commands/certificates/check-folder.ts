@@ -174,7 +174,7 @@ function remediesOf(folder: ClusterFolder, name: string, kind: Holder['kind']): 
       : '';
   return {
     renew: (flags) => ifDeparted + folder.command(`cert renew ${name}${flags}`),
-    renewAuthority: `${folder.command('cert renew ca')}, unless that was done; copy each ca.crt`,
+    renewAuthority: `${folder.command('cert renew ca')}, unless that was done; then ${folder.command('cert renew')}; copy the .crt files`,
     renewIntermediate: intermediateRenewal(folder),
   };
 }

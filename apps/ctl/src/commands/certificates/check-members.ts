@@ -2,7 +2,7 @@ import { X509Certificate } from 'node:crypto';
 import { readCertificates, readPair } from '@kontiki/daemon/tls';
 import { findReplacement } from '@kontiki/diagnosis';
 import { type Chain, pathOf, timeText } from '../../certificates/chain.js';
-import { error, type Finding, type Remedies } from '../../certificates/diagnose.js';
+import { error, expirySeverity, type Finding, type Remedies } from '../../certificates/diagnose.js';
 import { hostOf } from '../../certificates/member-address.js';
 import { type Probe, type ProbeOptions, probe } from '../../certificates/probe.js';
 import type { Flags } from '../../command-line/flag.js';
@@ -72,14 +72,15 @@ export async function checkAnswer(
   // A proxy, or a port for gRPC only, has no metrics.
   const metrics = await readMemberMetrics(url, tls, timeoutMs).catch(() => undefined);
   if (metrics !== undefined) report.add(url, ...findingsOf(metrics));
-  for (const { side, kind, name, untilMs } of metrics?.expiries ?? []) {
+  for (const { side, kind, name, fromMs, untilMs } of metrics?.expiries ?? []) {
     if (side === 'client' && kind === 'certificate') continue;
     const title = JSON.stringify(name);
     if (kind !== 'certificate') report.listAuthority(url, title, untilMs);
-    if (untilMs >= report.nowMs + report.withinMs) continue;
+    const severity = expirySeverity({ isAuthority: kind !== 'certificate', fromMs, untilMs }, report);
+    if (severity === undefined) continue;
     const what = kind === 'certificate' ? `its certificate for peers ${title}` : `the CA ${title}`;
     const cause = `${what} ${untilMs < report.nowMs ? 'expired' : 'expires'} at ${timeText(untilMs)}`;
-    report.add(url, error(cause, kind === 'certificate' ? remedies.renew('') : remedies.renewAuthority));
+    report.add(url, { severity, cause, remedy: kind === 'certificate' ? remedies.renew('') : remedies.renewAuthority });
   }
   for (const { name, untilMs } of metrics?.clientExpiries ?? []) {
     if (untilMs >= report.nowMs + report.withinMs) continue;
