@@ -6,6 +6,9 @@ import { isExposed } from './file-access.js';
 import { type Scope, type Signer, type Subject, signAgain, signAuthority, signLeaf } from './signing.js';
 
 export const AUTHORITY_VALID_MS: number = 3650 * 86_400_000;
+export const DEFAULT_VALID_MS: number = 365 * 86_400_000;
+/** The lifetime of a certificate that lasts as long as its CA. */
+export const UNTIL_CA_EXPIRES: number = Number.POSITIVE_INFINITY;
 
 /** A certificate with its chain and its private key, both PEM. */
 export interface Identity {
@@ -150,6 +153,7 @@ export class Authority {
       : (this.#parts.intermediateRenewal ?? ASK_ISSUER);
     const end = timeText(endOf(first));
     if (endOf(first) <= nowMs) throw new Error(`the CA ${titleOf(first)} expired at ${end}. First: ${remedy}`);
+    if (validMs === UNTIL_CA_EXPIRES && nowMs + DEFAULT_VALID_MS <= endOf(first)) return endOf(first);
     if (!this.#hasWarned)
       this.#parts.warn(`certificates end with the CA ${titleOf(first)}, at ${end}. For more: ${remedy}`);
     this.#hasWarned = true;

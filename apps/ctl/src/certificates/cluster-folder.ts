@@ -43,6 +43,12 @@ export interface State {
   readonly logins?: Readonly<Record<number, readonly string[]>>;
   /** The clients of `cert issue --no-login`. Those of 0.3.0 and earlier are missing. */
   readonly withoutLogin?: readonly string[];
+  /** The CAs whose certificates for members and applications last as long as the CA, unless `--valid-for` is given. */
+  readonly longLived?: readonly number[];
+  /** The clients of `cert issue --person`. Those of 0.4.0 and earlier are missing. */
+  readonly people?: readonly string[];
+  /** For certificates that end with their CA, by that time and their holder: milliseconds, or `ca` for no limit. */
+  readonly requestedLifetimes?: Readonly<Record<string, Readonly<Record<string, number | 'ca'>>>>;
 }
 
 /** A member or client that has a folder. */
@@ -59,6 +65,8 @@ export class ClusterFolder implements AsyncDisposable {
   readonly path: string;
   #state: State;
   #lock: DirectoryLock | undefined;
+  /** Whether {@link create} has yet to write the state. */
+  #isPlanned = false;
 
   private constructor(path: string, state: State) {
     this.path = path;
@@ -98,7 +106,7 @@ export class ClusterFolder implements AsyncDisposable {
    * Creates it in a directory that is missing or empty, or that has only what an interrupted call has left.
    *
    * @param settings  the text of settings.yml
-   * @param contents  the files by their folder
+   * @param contents  the files by their folder. It may {@link update} the state
    */
   static async create(
     path: string,
@@ -109,7 +117,9 @@ export class ClusterFolder implements AsyncDisposable {
     const plan = join(path, PLAN_FILE);
     await leftoversIn(path);
     await using folder = new ClusterFolder(path, { members: members.map(urlsOf), signer: 1, trusted: [1] });
+    folder.#isPlanned = true;
     const folders = await contents(folder);
+    folder.#isPlanned = false;
     folder.#lock = await lock(path);
     const entries = await leftoversIn(path);
     for (const name of entries) if (name !== PLAN_FILE) await rm(join(path, name), { recursive: true });
@@ -130,7 +140,8 @@ export class ClusterFolder implements AsyncDisposable {
 
   async update(change: Partial<State>): Promise<void> {
     const state = { ...this.#state, ...change };
-    await replaceFile(join(this.path, STATE_FILE), stateText({ ...state, members: state.members.map(urlsOf) }));
+    const text = stateText({ ...state, members: state.members.map(urlsOf) });
+    if (!this.#isPlanned) await replaceFile(join(this.path, STATE_FILE), text);
     this.#state = state;
   }
 

@@ -1,3 +1,4 @@
+import { dirname } from 'node:path';
 import { type Invocation, inheritedFlags, nameOf } from '../command-line/command.js';
 import { applyEnvironment, variableOf } from '../command-line/environment.js';
 import { Exit, ExitCode } from '../exit.js';
@@ -27,9 +28,22 @@ export interface Prepared {
 export async function prepare(invocation: Invocation): Promise<Prepared> {
   const { flags, host } = invocation;
   const { log, endpoints, tlsFlags, credentials } = await readFlags(invocation);
+  await checkFolderCertificate(tlsFlags.cert, endpoints);
   const print = await createPrinter(flags.text('write-out'), flags.isOn('hex'), host);
   const settings = { ...limitsOf(flags), endpoints, tls: readTls(tlsFlags), credentials };
   return { settings, print, log, limited: { timeoutMs: flags.number('command-timeout') } };
+}
+
+/** @throws Exit if the file is the administrator's certificate in a cluster folder, and has expired */
+async function checkFolderCertificate(certFile: string, endpoints: readonly string[]): Promise<void> {
+  if (!/(?:^|[/\\])admin[/\\]client\.crt$/.test(certFile)) return;
+  if (endpoints.every((endpoint) => endpoint.startsWith('http://'))) return;
+  // Other users do not wait for these modules.
+  const { ClusterFolder } = await import('../certificates/cluster-folder.js');
+  const { checkAdminExpiry } = await import('../certificates/admin-expiry.js');
+  // The administrator's files may have been copied out of their folder.
+  const folder = await ClusterFolder.open(dirname(dirname(certFile))).catch(() => undefined);
+  if (folder !== undefined) await checkAdminExpiry(folder);
 }
 
 /** {@link prepare} for a caller that prints no results. */

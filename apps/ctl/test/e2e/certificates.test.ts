@@ -334,6 +334,36 @@ describe('the life of a cluster, with a kill between any two writes', () => {
       expect([(await autoRenew()).code, copied]).toEqual([0, expect.arrayContaining(['alice'])]);
     });
 
+    it.each([
+      ['--valid-for 90d', 90],
+      ['', 3650],
+    ])('gives back the lifetime of cert renew %s that the end of the CA has shortened', async (flags, days) => {
+      await age('ca', 0);
+      const now = vi.spyOn(Date, 'now').mockReturnValue(Date.now() - 600 * MINUTE_MS);
+      await ctl(`cert renew alice ${flags}`.trim()).finally(() => now.mockRestore());
+      await succeeds('cert renew ca');
+      expect(await autoRenew()).toMatchObject({ code: 0 });
+      expect(minutesLeft('run/alice/client.crt') / 1440).toBeCloseTo(days, 0);
+    });
+
+    it('leaves long-lived certificates alone in the last third of the CA', async () => {
+      const now = vi.spyOn(Date, 'now').mockReturnValue(Date.now() - 3000 * 1440 * MINUTE_MS);
+      for (const name of ['ca', 'alice']) await ctl(`cert renew ${name}`);
+      now.mockRestore();
+      copy('c/m1', 'run/m1');
+      const before = bench.read('c/alice/client.crt');
+      expect(minutesLeft('c/alice/client.crt') / 1440).toBeCloseTo(650, 0);
+      expect(await autoRenew()).toMatchObject({ code: 0, stdout: expect.not.stringMatching(/Warning|renewed/) });
+      expect(bench.read('c/alice/client.crt')).toBe(before);
+    });
+
+    it('an expired admin works again after the command that the error names', async () => {
+      await age('admin', 90);
+      const { stderr } = await runAs('admin', 'get a');
+      await bench.ctl(/`kontikictl (.*)`/.exec(stderr)?.[1] ?? expect.unreachable(stderr));
+      expect(await runAs('admin', 'get a')).toMatchObject({ code: 0 });
+    });
+
     it("agrees with cert check about a deleted user's expired certificate", async () => {
       await succeeds('cert issue left');
       await runAs('admin', 'user delete left');
@@ -541,6 +571,8 @@ print(web.build_opener(web.ProxyHandler({}), web.HTTPSHandler(context=context)).
     await killEverywhere(`cluster add m2=127.0.0.1:${ports[2]}:${ports[3]}`);
     expect(bench.read('c/alice/env')).toContain(`:${ports[2]}`);
     expect(bench.read('c/m2/ca.crt')).toBe(bench.read('c/m1/ca.crt'));
+    const [leaf, ca] = ['member.crt', 'ca.crt'].map((name) => new X509Certificate(bench.read(`c/m2/${name}`)).validTo);
+    expect(leaf).toBe(ca);
     await changesNothing('cert replace-ca finish --clients-updated', 'start it, or remove it');
   });
 

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { rpc } from '@kontiki/proto';
 import { checkNewName } from '../../certificates/cluster-folder.js';
 import { type Bootstrap, configuration, memberFiles, startCommand } from '../../certificates/folder-files.js';
+import { applicationLifetimeMs, recordLifetimes } from '../../certificates/lifetimes.js';
 import { checkMembers, type MemberUrls, parseMember } from '../../certificates/member-address.js';
 import { inheritSettings } from '../../certificates/shared-settings.js';
 import type { Run } from '../../command-line/command.js';
@@ -14,8 +15,8 @@ export const add: Run = async (invocation) => {
   const { args, flags, host } = invocation;
   const member = parseMember(args[0]!);
   const { name, peerUrl } = member;
-  const validMs = lifetimeOf(flags);
   await using folder = await openFolder(invocation);
+  const validMs = lifetimeOf(flags, applicationLifetimeMs(folder));
   checkNewName(name);
   if (existsSync(folder.at(name))) {
     throw new Error(`${folder.at(name)} exists: choose another name, or move the folder of a removed member away`);
@@ -41,6 +42,7 @@ export const add: Run = async (invocation) => {
   // A learner that never starts costs no vote.
   const request = { peerURLs: [peerUrl], isLearner: true, autoPromote: true };
   const added = waiting ?? (await admin.call(rpc.ClusterDefinition.methods.memberAdd, request)).member!;
+  await recordLifetimes(folder, authority, [[name, validMs]]);
   await folder.setMembers([...existing, member]);
   await folder.createFolder(name, files);
   host.stdout.write(`Added ${name} as a learner. Copy its folder, and start the member beside the folder:

@@ -1,4 +1,5 @@
 import { type DeepPartial, type MethodDefinition, rpc } from '@kontiki/proto';
+import { checkAdminExpiry } from '../../certificates/admin-expiry.js';
 import { ADMIN, ClusterFolder } from '../../certificates/cluster-folder.js';
 import type { MemberUrls } from '../../certificates/member-address.js';
 import { type Invocation, inheritedFlags } from '../../command-line/command.js';
@@ -56,6 +57,7 @@ export class Administrator implements AsyncDisposable {
   }
 
   static async connect(invocation: Invocation, folder: ClusterFolder): Promise<Administrator> {
+    await checkAdminExpiry(folder);
     const { certFile, keyFile, caFile } = folder.holder(ADMIN, 'client');
     const settings = {
       ...limitsOf(invocation.flags),

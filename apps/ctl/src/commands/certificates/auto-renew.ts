@@ -6,13 +6,14 @@ import { existsSync } from 'node:fs';
 import { commonNameOf, readCertificates } from '@kontiki/daemon/tls';
 import type { Authority } from '../../certificates/authority.js';
 import { renewedBrowserFiles } from '../../certificates/browser-files.js';
-import { endOf, isSelfSigned, pemOf, timeText, titleOf } from '../../certificates/chain.js';
+import { type Chain, endOf, isSelfSigned, pemOf, timeText, titleOf } from '../../certificates/chain.js';
 import { ADMIN, type ClusterFolder, type Holder } from '../../certificates/cluster-folder.js';
 import { replaceFile } from '../../certificates/durable-files.js';
 import { absenceRemedy, absentClients } from '../../certificates/issued-logins.js';
+import { recordLifetimes, requestedLifetimeMs } from '../../certificates/lifetimes.js';
 import { hostOf, type MemberUrls } from '../../certificates/member-address.js';
 import type { ProbeOptions } from '../../certificates/probe.js';
-import { isDue, issuedForMs } from '../../certificates/renewal-time.js';
+import { isDue } from '../../certificates/renewal-time.js';
 import type { Invocation, Run } from '../../command-line/command.js';
 import { badArguments, Exit, ExitCode } from '../../exit.js';
 import { Administrator, openFolder } from './administrator.js';
@@ -169,7 +170,7 @@ class Renewal {
       const [leaf] = await readCertificates(holder.certFile);
       const text = `it does not answer, and its certificate ends at ${timeText(endOf(leaf!))}: start it, or remove it`;
       const isBehind = (await lastDelivery(folder, name)) !== undefined && !(await isDelivered(folder, holder));
-      if (isBehind || isDue(leaf!, Date.now())) throw new Error(text);
+      if (isBehind || this.#isDue(leaf!)) throw new Error(text);
       return this.#say(`Warning: ${name}: ${text}`);
     }
     if (
@@ -230,19 +231,26 @@ class Renewal {
     const old = await readOwnCertificate(folder, holder, await folder.trustedBy('member'));
     if (await isCaFileOutdated(folder, holder))
       await replaceFile(holder.caFile, pemOf(await folder.trustedBy(holder.kind)));
-    if (!isDue(old, Date.now())) return;
+    if (!this.#isDue(old)) return;
     if (authority.chain.some((ca) => endOf(ca) <= endOf(old))) {
       return this.#say(
         `Warning: ${holder.name}: it ends with its CA at ${timeText(endOf(old))}, so renew the CA first`,
       );
     }
-    const validMs = lifetimeOf(this.#invocation.flags, issuedForMs(old));
+    const validMs = lifetimeOf(this.#invocation.flags, requestedLifetimeMs(folder, holder.name, old));
     if (Date.now() + validMs <= endOf(old)) return;
     const chain = await authority.renew(old, validMs);
     const forBrowser = await renewedBrowserFiles(folder, holder.name, { authority, validMs });
+    await recordLifetimes(folder, authority, [[holder.name, validMs]]);
     for (const [file, content] of Object.entries(forBrowser)) await replaceFile(folder.at(holder.name, file), content);
     await replaceFile(holder.certFile, pemOf(chain));
     this.#say(`${holder.name}: renewed until ${timeText(endOf(chain[0]!))}`);
+  }
+
+  /** A certificate that ends with its CA is not due before the CA is, although its last third may last for years. */
+  #isDue(leaf: Chain[number]): boolean {
+    const endsWithCa = this.#authority.chain.some((ca) => endOf(ca) <= endOf(leaf));
+    return isDue(leaf, Date.now()) && !(endsWithCa && endOf(leaf) - Date.now() > CA_NOTICE_MS);
   }
 
   async #wasInterrupted(name: string): Promise<boolean> {

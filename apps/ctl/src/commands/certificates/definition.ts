@@ -9,7 +9,11 @@ const DIR: Flag = {
   initial: 'cluster',
   usage: 'cluster folder, which cluster init creates',
 };
-const VALID_FOR: Flag = { name: 'valid-for', type: 'string', initial: '365d', usage: 'lifetime of the certificates' };
+const VALID_FOR: Flag = {
+  name: 'valid-for',
+  type: 'string',
+  usage: 'lifetime of the certificates (default 365d, or that of the CA: see cluster init)',
+};
 const CA_KEY: Flag = { name: 'ca-key', type: 'string', usage: 'private key file of the CA, if it is not in --dir' };
 const existingCa = (usage: string): readonly Flag[] => [
   { name: 'ca-cert', type: 'string', usage },
@@ -23,6 +27,10 @@ file for kontikid or etcd, and a README.txt. Nothing is copied or started.
 Specify each member as NAME=HOST[:CLIENT_PORT[:PEER_PORT]][,OTHER_HOST...]. The client port defaults to 2379, and the
 peer port to the client port plus one. Each OTHER_HOST is added to the certificate. Use it for a load balancer, or for
 another address from which the member connects to its peers.
+
+Certificates of members and applications last as long as the new CA, ten years. Those of people and the administrator
+last 365 days. With --valid-for or --ca-cert, later certificates of the folder all last 365 days by default. Safari
+opens the console only if the members' certificates last at most 825 days, as with --valid-for 820d.
 `;
 const ISSUE = `
 Writes the client's files to a new subfolder of the cluster folder. Existing roles and passwords are never changed. If
@@ -153,7 +161,11 @@ export const certCommand: Command = {
       description: RENEW,
       flags: [
         ...[DIR, ...existingCa('renew files that this CA certificate issued, without a cluster folder')],
-        { name: 'valid-for', type: 'string', usage: 'lifetime of the certificates (default 365d, or 3650d for a CA)' },
+        {
+          name: 'valid-for',
+          type: 'string',
+          usage: 'lifetime of the certificates (default as in cluster init, or 3650d for a CA)',
+        },
         {
           name: 'new-key',
           type: 'bool',

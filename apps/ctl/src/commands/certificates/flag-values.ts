@@ -1,5 +1,6 @@
 import { parseLongDuration } from '@kontiki/daemon/flags';
 import type { Purpose } from '@kontiki/daemon/tls';
+import { DEFAULT_VALID_MS } from '../../certificates/authority.js';
 import type { Flags } from '../../command-line/flag.js';
 import { badArguments } from '../../exit.js';
 
@@ -21,7 +22,7 @@ export function spanOf(flags: Flags, name: string, leastMs: number): number {
 }
 
 /** @throws Exit */
-export function lifetimeOf(flags: Flags, defaultMs: number = 365 * DAY_MS): number {
+export function lifetimeOf(flags: Flags, defaultMs: number = DEFAULT_VALID_MS): number {
   return flags.isSet('valid-for') ? spanOf(flags, 'valid-for', 2000) : defaultMs;
 }
 

@@ -17,6 +17,7 @@ import {
   memberFiles,
   startCommand,
 } from '../../certificates/folder-files.js';
+import { applicationLifetimeMs, recordLifetimes } from '../../certificates/lifetimes.js';
 import { checkMembers, parseMember } from '../../certificates/member-address.js';
 import { parseSettings } from '../../certificates/settings-text.js';
 import { configure, DEFAULT_SETTINGS } from '../../certificates/shared-settings.js';
@@ -32,11 +33,21 @@ export const init: Run = async (invocation) => {
   for (const { name } of members) checkNewName(name);
   checkMembers(members);
   const validMs = lifetimeOf(flags);
+  const isLongLived = !flags.isSet('valid-for') && !flags.isSet('ca-cert');
   const folder = await ClusterFolder.create(flags.text('dir'), members, DEFAULT_SETTINGS, async (planned) => {
     const authority = await nextAuthority(invocation);
     const { chain, keyText } = authority;
     const bootstrap: Bootstrap = { members, state: 'new', token: `cluster-${randomBytes(8).toString('hex')}` };
-    const options = { authority, trusted: trustedPart(chain, 'member'), validMs };
+    if (isLongLived) await planned.update({ longLived: [1] });
+    const options = {
+      authority,
+      trusted: trustedPart(chain, 'member'),
+      validMs: lifetimeOf(flags, applicationLifetimeMs(planned)),
+    };
+    await recordLifetimes(planned, authority, [
+      ...members.map(({ name }) => [name, options.validMs] as const),
+      [ADMIN, validMs],
+    ]);
     const shared = parseSettings(DEFAULT_SETTINGS);
     const folders = new Map<string, Files>([[join('ca', '1'), { 'ca.crt': pemOf(chain), 'ca.key': keyText }]]);
     for (const member of members) {
@@ -50,10 +61,14 @@ export const init: Run = async (invocation) => {
     host.stderr.write(`Warning: ${members.length} members survive no more failures than ${members.length - 1}\n`);
   }
   const starts = members.map(({ name, hosts }) => `   ${folder.at(name)} to ${hosts[0]}: ${startCommand(name)}\n`);
+  const renewal = isLongLived
+    ? `Certificates of members and applications last ten years, like the CA. After a year, run: ${folder.command(`cert renew ${ADMIN}`)}
+   Safari rejects server certificates above 825 days. To open the console in it, create the folder with --valid-for 820d.`
+    : `Renew the certificates from a timer, or they all expire after ${flags.isSet('valid-for') ? flags.text('valid-for') : '365d'}: kontikictl cert auto-renew --help`;
   host.stdout.write(`1. Copy each member's folder to its machine, and start the member beside the folder:
 ${starts.join('')}2. Enable authentication: ${folder.command('cluster enable-auth')}
 3. Work as root: . ${shellWord(folder.at(ADMIN, 'env'))}
-4. Renew the certificates from a timer, or they all expire after ${flags.text('valid-for')}: kontikictl cert auto-renew --help
+4. ${renewal}
 Emergency compaction is on: old history is dropped before it fills the database. See ${folder.at(SETTINGS_FILE)}.
 Keep ${folder.path} secret and backed up: it has the key of the CA.
 `);

@@ -9,12 +9,14 @@ import { ADMIN, type ClusterFolder, checkNewName, shellWord } from '../../certif
 import { createFolder, replaceFile } from '../../certificates/durable-files.js';
 import { clientFiles } from '../../certificates/folder-files.js';
 import { loginsWith, wasIssued } from '../../certificates/issued-logins.js';
+import { applicationLifetimeMs, recordLifetimes } from '../../certificates/lifetimes.js';
 import { parseHost } from '../../certificates/member-address.js';
 import type { Invocation, Run } from '../../command-line/command.js';
 import { badArguments } from '../../exit.js';
 import { canLogIn } from '../../session/password-login.js';
 import { toBytes } from '../../text.js';
 import { Administrator, openFolder } from './administrator.js';
+import { lastDelivery } from './delivery.js';
 import { CONNECTION_FLAGS, lifetimeOf, refuseFlags } from './flag-values.js';
 import { revocationRemedy } from './holder-files.js';
 import { folderAuthority, givenAuthority } from './open-authority.js';
@@ -40,11 +42,17 @@ export const issue: Run = async (invocation) => {
   folder.checkUnused(name);
   const user = name === ADMIN ? 'root' : name;
   const authority = await folderAuthority(invocation, folder);
-  const identity = await identityOf(invocation, authority, user);
-  const browser = flags.isOn('person') && (await browserFiles(name, { authority, validMs: lifetimeOf(flags) }));
+  const isPerson = flags.isOn('person');
+  const validMs = isPerson || name === ADMIN ? lifetimeOf(flags) : lifetimeOf(flags, applicationLifetimeMs(folder));
+  const identity = await identityOf(invocation, authority, user, validMs);
+  const browser = isPerson && (await browserFiles(name, { authority, validMs }));
   const password = isOffline ? undefined : await prepareLogin(invocation, folder, name);
   if (!flags.isOn('no-login')) await recordLogin(invocation, folder, user);
   else await folder.update({ withoutLogin: [...new Set([...(folder.state.withoutLogin ?? []), name])] });
+  const { people = [] } = folder.state;
+  if (isPerson !== people.includes(name))
+    await folder.update({ people: isPerson ? [...people, name] : people.filter((each) => each !== name) });
+  await recordLifetimes(folder, authority, [[name, validMs]]);
   await folder.createFolder(name, {
     ...clientFiles(identity, await folder.trustedBy('client'), folder.environment(name)),
     ...browser,
@@ -53,6 +61,12 @@ export const issue: Run = async (invocation) => {
   if (password !== undefined) await rm(pendingPasswordFile(folder, name));
   const use = `. ${shellWord(folder.at(name, 'env'))}`;
   host.stdout.write(`Wrote ca.crt, client.crt and client.key to ${folder.at(name)}. To use them: ${use}\n`);
+  const deliveries = await Promise.all(folder.state.members.map((member) => lastDelivery(folder, member.name)));
+  if (name !== ADMIN && deliveries.some((each) => each !== undefined)) {
+    host.stdout.write(
+      `If \`cert auto-renew\` still runs, add ${name} to its --copy program, or give it --skip ${name}.\n`,
+    );
+  }
   if (!browser) return;
   const login = password === undefined ? '' : ` as ${name} with the password in ${folder.at(name, 'password')}`;
   host.stdout.write(`For the console, import ca.crt and ${BROWSER_FILE} into the browser. The passphrase is in ${folder.at(name, PASSPHRASE_FILE)}
@@ -68,7 +82,7 @@ async function issueWithoutFolder(invocation: Invocation, name: string): Promise
   checkNewName(name);
   if (existsSync(name)) throw new Error(`${name} exists: move it away, or renew it with \`kontikictl cert renew\``);
   const authority = await givenAuthority(invocation);
-  const { cert, key } = await identityOf(invocation, authority, name);
+  const { cert, key } = await identityOf(invocation, authority, name, lifetimeOf(invocation.flags));
   await createFolder(name, { 'ca.crt': pemOf(authority.chain), 'client.crt': cert, 'client.key': key });
   invocation.host.stdout.write(`Wrote ca.crt, client.crt and client.key to ${name}.\n`);
 }
@@ -91,12 +105,12 @@ function revivalError(folder: ClusterFolder, user: string, isPerson: boolean): E
   );
 }
 
-function identityOf({ flags }: Invocation, authority: Authority, name: string): Promise<Identity> {
+function identityOf({ flags }: Invocation, authority: Authority, name: string, validMs: number): Promise<Identity> {
   const hosts = flags.list('host').map(parseHost);
   return authority.issue(
     flags.isOn('no-login') ? { OU: name } : { CN: name },
     { hosts, usages: hosts.length > 0 ? ['server', 'client'] : ['client'] },
-    lifetimeOf(flags),
+    validMs,
   );
 }
 

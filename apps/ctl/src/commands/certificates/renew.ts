@@ -16,6 +16,7 @@ import {
 import type { ClusterFolder } from '../../certificates/cluster-folder.js';
 import { replaceFile } from '../../certificates/durable-files.js';
 import { absenceRemedy, absentClients } from '../../certificates/issued-logins.js';
+import { holderLifetimeMs, recordLifetimes } from '../../certificates/lifetimes.js';
 import { parseHost } from '../../certificates/member-address.js';
 import type { Scope } from '../../certificates/signing.js';
 import type { Invocation, Run } from '../../command-line/command.js';
@@ -60,18 +61,22 @@ async function renewHolders(invocation: Invocation, folder: ClusterFolder, added
   const caFiles = new Map<string, Chain>();
   const keys = new Map<string, string>();
   const forBrowsers = new Map<string, string | Uint8Array>();
+  const lifetimes = new Map<string, number>();
   const replacesKey = flags.isOn('new-key');
   for (const holder of all.filter(({ name }) => args.length === 0 || args.includes(name))) {
     const old = await readOwnCertificate(folder, holder, issuers, { addedHosts: added.hosts, replacesKey });
+    const validMs = lifetimeOf(flags, holderLifetimeMs(folder, holder.name));
+    lifetimes.set(holder.name, validMs);
     if (replacesKey) {
-      const { chain, key } = await authority.renewWithNewKey(old, lifetimeOf(flags), added);
+      const { chain, key } = await authority.renewWithNewKey(old, validMs, added);
       renewed.set(holder.certFile, chain);
       keys.set(holder.keyFile, key);
-    } else renewed.set(holder.certFile, await authority.renew(old, lifetimeOf(flags), added));
+    } else renewed.set(holder.certFile, await authority.renew(old, validMs, added));
     if (await isCaFileOutdated(folder, holder)) caFiles.set(holder.caFile, await folder.trustedBy(holder.kind));
-    const files = await renewedBrowserFiles(folder, holder.name, { authority, validMs: lifetimeOf(flags) });
+    const files = await renewedBrowserFiles(folder, holder.name, { authority, validMs });
     for (const [file, content] of Object.entries(files)) forBrowsers.set(folder.at(holder.name, file), content);
   }
+  await recordLifetimes(folder, authority, lifetimes);
   // These come first, so that a browser certificate is never older than the client.crt that `cert check` examines.
   for (const [file, content] of forBrowsers) {
     await replaceFile(file, content);

@@ -13,6 +13,7 @@ import { type Chain, firstPathOf, isIssuedBy, isSelfSigned, pemOf, titleOf } fro
 import { ADMIN, type ClusterFolder, MEMBER_NAME, trustedPart } from '../../certificates/cluster-folder.js';
 import { replaceFile } from '../../certificates/durable-files.js';
 import { loginsWith } from '../../certificates/issued-logins.js';
+import { holderLifetimeMs, recordLifetimes } from '../../certificates/lifetimes.js';
 import { probe } from '../../certificates/probe.js';
 import type { Invocation, Run } from '../../command-line/command.js';
 import { openFolder } from './administrator.js';
@@ -39,7 +40,9 @@ export const start: Run = async (invocation) => {
   if (trusted.length === 1) {
     // Otherwise the replacement before would never be completed.
     await checkCaFiles(folder, folder.state.retired === undefined ? 'cert renew' : 'cert replace-ca finish');
-    await folder.update({ trusted: [signer, await createSuccessor(invocation, folder)] });
+    const next = await createSuccessor(invocation, folder);
+    const isLongLived = folder.state.longLived?.includes(signer) && !flags.isSet('ca-cert');
+    await folder.update({ trusted: [signer, next], ...(isLongLived && { longLived: [signer, next] }) });
   } else if (signer === trusted[1]) {
     throw new Error(`a replacement is at its last step: ${folder.command('cert replace-ca finish')}`);
   } else if (flags.isSet('ca-cert')) {
@@ -80,11 +83,14 @@ async function signAll(invocation: Invocation, folder: ClusterFolder, pending: s
   const [oldChain, holders] = [await folder.authorityChain(old), await folder.holders()];
   const renewed = new Map<string, Chain>();
   const forBrowsers = new Map<string, Buffer>();
+  const lifetimes = new Map<string, number>();
   for (const holder of holders) {
     const certificate = await readOwnCertificate(folder, holder, [...oldChain, authority.certificate]);
     if (isIssuedBy(certificate, authority.certificate)) continue;
-    renewed.set(holder.certFile, await authority.renew(certificate, lifetimeOf(flags)));
-    const files = await renewedBrowserFiles(folder, holder.name, { authority, validMs: lifetimeOf(flags) });
+    const validMs = lifetimeOf(flags, holderLifetimeMs(folder, holder.name, next));
+    lifetimes.set(holder.name, validMs);
+    renewed.set(holder.certFile, await authority.renew(certificate, validMs));
+    const files = await renewedBrowserFiles(folder, holder.name, { authority, validMs });
     for (const [file, content] of Object.entries(files))
       forBrowsers.set(`${holder.name}/${file}`, Buffer.from(content));
   }
@@ -114,6 +120,7 @@ async function signAll(invocation: Invocation, folder: ClusterFolder, pending: s
     await replaceFile(pending, JSON.stringify(Object.fromEntries(texts)));
     await folder.update({ signer: next, logins: await loginsWith(folder, next) });
   }
+  await recordLifetimes(folder, authority, lifetimes);
   // A holder with a new certificate counts as complete, so its browser files come first.
   for (const [path, content] of forBrowsers) await replaceFile(folder.at(path), content);
   for (const [file, chain] of renewed) await replaceFile(file, pemOf(chain));
@@ -174,7 +181,8 @@ export const abort: Run = async (invocation) => {
   for (const { kind, caFile } of await folder.holders()) await replaceFile(caFile, pemOf(trustedPart(chain, kind)));
   // With this link, which no member has sent yet, certificates of the new CA would be valid under the old one.
   for (const name of ['cross-signed.crt', PENDING_FILE]) await rm(folder.at('ca', next, name), { force: true });
-  await folder.update({ trusted: [old] });
+  const longLived = folder.state.longLived?.filter((number) => number !== next);
+  await folder.update({ trusted: [old], ...(longLived && { longLived }) });
   invocation.host.stdout.write(`Each ca.crt now has only the old CA. Copy it to every member and client. ${RESTART_ETCD}
 Then: ${folder.command('cert check')}\n`);
 };

@@ -1,0 +1,14 @@
+import { readCertificates } from '@kontiki/daemon/tls';
+import { Exit, ExitCode } from '../exit.js';
+import { endOf, timeText } from './chain.js';
+import { ADMIN, type ClusterFolder } from './cluster-folder.js';
+
+/** @throws Exit with the command that renews the administrator's certificate, if it has expired */
+export async function checkAdminExpiry(folder: ClusterFolder): Promise<void> {
+  const { certFile } = folder.holder(ADMIN, 'client');
+  // The connection reports a file that cannot be read.
+  const [leaf] = await readCertificates(certFile).catch(() => []);
+  if (leaf === undefined || endOf(leaf) >= Date.now()) return;
+  const remedy = `run \`${folder.command(`cert renew ${ADMIN}`)}\``;
+  throw new Exit(ExitCode.Error, `the certificate ${certFile} expired at ${timeText(endOf(leaf))}: ${remedy}`);
+}
