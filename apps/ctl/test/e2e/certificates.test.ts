@@ -357,6 +357,28 @@ describe('the life of a cluster, with a kill between any two writes', () => {
       expect(bench.read('c/alice/client.crt')).toBe(before);
     });
 
+    it.each(['m1 admin', 'm1 --add-host 192.0.2.1', 'ca'])(
+      'a saved folder works after the remedies that it prints, if the lost one ran cert renew %s',
+      async (renewal) => {
+        await age('m1 admin', 90);
+        await age('ca', 1);
+        rmSync(bench.at('earlier'), { recursive: true, force: true });
+        copy('c', 'earlier');
+        await ctl(`cert renew ${renewal}`);
+        await autoRenew('--valid-for 30m');
+        const { subjectAltName } = new X509Certificate(bench.read('run/m1/member.crt'));
+        rmSync(bench.at('c'), { recursive: true });
+        copy('earlier', 'c');
+        const { stderr } = await autoRenew();
+        const remedies = [...stderr.matchAll(/`kontikictl (cert renew.*?)`/g)].map(([, words]) => words!);
+        expect(remedies, stderr).not.toEqual([]);
+        for (const words of remedies) expect(await bench.ctl(words)).toMatchObject({ code: 0 });
+        expect(await autoRenew()).toMatchObject({ code: 0, stderr: '' });
+        expect(new X509Certificate(bench.read('run/m1/member.crt')).subjectAltName).toBe(subjectAltName);
+        expect(await canWrite('run/alice')).toBe(true);
+      },
+    );
+
     it('an expired admin works again after the command that the error names', async () => {
       await age('admin', 90);
       const { stderr } = await runAs('admin', 'get a');

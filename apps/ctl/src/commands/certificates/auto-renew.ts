@@ -21,7 +21,6 @@ import { deliver, isDelivered, lastDelivery, needsDelivery } from './delivery.js
 import { lifetimeOf } from './flag-values.js';
 import { intermediateRenewal, isCaFileOutdated, readOwnCertificate } from './holder-files.js';
 import { folderAuthority } from './open-authority.js';
-import { OUTDATED_REMEDY } from './outdated-folder.js';
 import { differenceOf, readServed, type Served, signOfOutdatedFolder } from './served-files.js';
 
 const DAY_MS = 86_400_000;
@@ -148,7 +147,7 @@ class Renewal {
       const sign = this.#isSkipped(member.name)
         ? undefined
         : await signOfOutdatedFolder(this.#folder, member.name, served);
-      if (sign !== undefined) throw new Error(`${sign}: ${OUTDATED_REMEDY}`);
+      if (sign !== undefined) throw new Error(`${sign.cause}: ${sign.remedy}`);
       if (await this.#wasInterrupted(member.name)) ordered.unshift([member, served]);
       else ordered.push([member, served]);
     }

@@ -116,7 +116,7 @@ async function checkMember(
   const { answer, metrics } = await checkAnswer(report, clientUrl, first, caller, remedies);
   const loaded = (metrics?.expiries ?? []).filter(({ kind }) => kind === 'ca');
   const ofLater = await signOfLaterFiles(folder, name, shown, loaded);
-  if (ofLater !== undefined) return report.add(clientUrl, error(ofLater, OUTDATED_REMEDY));
+  if (ofLater !== undefined) return report.add(clientUrl, ofLater);
   const sign = metrics && findReplacement(metrics);
   if (sign?.kind === 'old-connections') report.addReplacement(clientUrl, { ...sign, cause: `it ${sign.cause}` });
   const known = [...(await folder.authorities()).values()].flat().map(keyIdOf);

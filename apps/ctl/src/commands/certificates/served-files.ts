@@ -4,11 +4,12 @@
 import { keyIdOf, readCertificates } from '@kontiki/daemon/tls';
 import { type Chain, endOf } from '../../certificates/chain.js';
 import type { ClusterFolder } from '../../certificates/cluster-folder.js';
+import { error, type Finding } from '../../certificates/diagnose.js';
 import type { MemberUrls } from '../../certificates/member-address.js';
 import { type ProbeOptions, probe } from '../../certificates/probe.js';
 import { lastDelivery } from './delivery.js';
 import { type MemberMetrics, readMemberMetrics } from './member-metrics.js';
-import { signOfLaterFiles, signOfOtherAuthority } from './outdated-folder.js';
+import { OUTDATED_REMEDY, signOfLaterFiles, signOfOtherAuthority } from './outdated-folder.js';
 
 export interface Served {
   /** Of the client port; empty if the member does not answer. */
@@ -35,21 +36,23 @@ export async function signOfOutdatedFolder(
   folder: ClusterFolder,
   name: string,
   { chain, metrics }: Served,
-): Promise<string | undefined> {
+): Promise<Finding | undefined> {
+  const ofOther = await signOfOtherAuthority(folder, name, chain);
+  if (ofOther !== undefined) return error(ofOther, OUTDATED_REMEDY);
   const loaded = (metrics?.expiries ?? []).filter(({ kind }) => kind === 'ca');
-  const sign =
-    (await signOfOtherAuthority(folder, name, chain)) ?? (await signOfLaterFiles(folder, name, chain, loaded));
-  if (sign !== undefined) return sign;
   const { certFile, caFile } = folder.holder(name, 'member');
   // The renewal reports files that cannot be read.
   const [stored] = await readCertificates(certFile).catch(() => []);
   const known = [...(await folder.authorities()).values(), await readCertificates(caFile).catch(() => [])].flat();
   if (loaded.some(({ key }) => !known.map(keyIdOf).includes(key))) {
-    return `${folder.path} seems outdated: ${name} trusts a CA that is not in ${caFile}`;
+    return error(`${folder.path} seems outdated: ${name} trusts a CA that is not in ${caFile}`, OUTDATED_REMEDY);
   }
-  if (stored === undefined || chain[0] === undefined) return undefined;
-  if ([keyIdOf(stored), (await lastDelivery(folder, name))?.key].includes(keyIdOf(chain[0]))) return undefined;
-  return `${name} has another key than ${certFile}. After \`cert renew --new-key\`, copy key and certificate yourself. Otherwise ${folder.path} seems outdated`;
+  if (stored && chain[0] && ![keyIdOf(stored), (await lastDelivery(folder, name))?.key].includes(keyIdOf(chain[0]))) {
+    const cause = `${name} has another key than ${certFile}. After \`cert renew --new-key\`, copy key and certificate yourself. Otherwise ${folder.path} seems outdated`;
+    return error(cause, OUTDATED_REMEDY);
+  }
+  // This comes last, because a renewal repairs none of the above.
+  return signOfLaterFiles(folder, name, chain, loaded);
 }
 
 /** @returns how the member differs from its files in the folder; `undefined` if it serves them */
