@@ -334,6 +334,48 @@ describe('the life of a cluster, with a kill between any two writes', () => {
       expect([(await autoRenew()).code, copied]).toEqual([0, expect.arrayContaining(['alice'])]);
     });
 
+    it('cert check names a client whose files were not copied, until they are', async () => {
+      const fail = async (): Promise<string> => {
+        await age('alice');
+        await autoRenew('', async () => 1);
+        expect(await bench.ctl('cert check @/c')).toMatchObject(problem('alice'));
+        const { code, stderr } = await ctl('cert check');
+        expect([code, stderr]).toEqual([1, expect.stringMatching(/alice.*the last copy .* failed/)]);
+        return stderr;
+      };
+      const check = async (): Promise<string> => {
+        const { stdout, stderr } = await ctl('cert check --within 1m');
+        return stdout + stderr;
+      };
+      const [, remedy] = /`kontikictl (cert auto-renew .*?)`/.exec(await fail())!;
+      await bench.ctl(`${remedy!.replace('PROGRAM', 'program')} --command-timeout 30s`, { execute: copyFiles });
+      expect(await check()).not.toMatch(/Problem|Warning/);
+      await succeeds('cert renew alice');
+      expect(await check()).toMatch(/Warning: .*alice.*changed since/);
+      rmSync(bench.at(/delete @\/(\S+)/.exec(await fail())![1]!));
+      expect(await check()).not.toMatch(/Problem|Warning/);
+    });
+
+    it.each([
+      ['a line', 'client/shop) cp "$@" shop ;;'],
+      ['several lines', '# The shop.\n"shop")\n  cp "$@" shop\n  ;;\n'],
+    ])('copies nothing to the others if the program gets %s for a new client', async (_, branch) => {
+      const write = (...branches: readonly string[]): void =>
+        bench.write('script', `#!/bin/sh\ncase $CERT_KIND/$CERT_NAME in\n${branches.join('\n')}\nesac\n`);
+      write('client/alice) wrong ;;', '*) cp "$@" run ;;');
+      await autoRenew('--copy @/script');
+      // As 0.4.0 has written it.
+      const { key, sha256, program } = JSON.parse(bench.read('c/alice/.copied.json'));
+      bench.write('c/alice/.copied.json', JSON.stringify({ key, sha256, program }));
+      expect([(await autoRenew('--copy @/script')).code, copied]).toEqual([0, []]);
+      const issued = await ctl('cert issue shop --no-login');
+      write(branch, 'client/alice) wrong ;;', '*) cp "$@" run ;;');
+      expect([(await autoRenew('--copy @/script')).code, copied]).toEqual([0, ['shop']]);
+      write(branch, 'client/alice) right ;;', '*) cp "$@" run ;;');
+      expect([(await autoRenew('--copy @/script')).code, copied]).toEqual([0, ['alice']]);
+      expect(issued.stdout).toContain('--copy');
+    });
+
     it.each([
       ['--valid-for 90d', 90],
       ['', 3650],

@@ -17,7 +17,7 @@ import { ADMIN, ClusterFolder, shellWord } from '../../certificates/cluster-fold
 import { checkValidity, error, type Finding, type Remedies } from '../../certificates/diagnose.js';
 import { isExposed } from '../../certificates/file-access.js';
 import { hostOf } from '../../certificates/member-address.js';
-import { checkReplacement } from './check-holders.js';
+import { checkDeliveries, checkReplacement } from './check-holders.js';
 import type { Report } from './report.js';
 
 /** As kubeadm, cfssl and `cluster init` name a CA. */
@@ -52,7 +52,9 @@ export async function checkPath(report: Report, path: string, given: Given): Pro
     for (const name of names) await checkPath(report, join(path, name), given);
     if (!ClusterFolder.exists(path)) return;
     await checkSecrets(report, path);
-    checkReplacement(report, await ClusterFolder.open(path));
+    const folder = await ClusterFolder.open(path);
+    await checkDeliveries(report, folder);
+    checkReplacement(report, folder);
   });
 }
 

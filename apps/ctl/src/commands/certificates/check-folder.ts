@@ -12,7 +12,7 @@ import { failedWith } from '../../session/error-kinds.js';
 import { Administrator, leaderRemedy } from './administrator.js';
 import { checkConnections } from './check-connections.js';
 import { checkFile, checkSecrets } from './check-files.js';
-import { checkHolder, checkReplacement } from './check-holders.js';
+import { checkDeliveries, checkHolder, checkReplacement } from './check-holders.js';
 import { type Caller, checkAnswer, checkPeerUrl, readCaller } from './check-members.js';
 import { intermediateRenewal } from './holder-files.js';
 import { OUTDATED_REMEDY, signOfLaterFiles, signOfOtherAuthority } from './outdated-folder.js';
@@ -40,6 +40,7 @@ export async function checkFolder(invocation: Invocation, folder: ClusterFolder,
     if (!(await checkHolder(report, folder, holder, chains.get(name)))) stale.add(name);
   }
   await checkSecrets(report, folder.path);
+  await checkDeliveries(report, folder);
   const endpoints = members.map((member) => ({ ...member, isListed: true }));
   const addHost = folder.command('cert renew NAME --add-host ADDRESS');
   await Promise.all([

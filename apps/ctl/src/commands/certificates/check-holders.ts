@@ -6,6 +6,7 @@ import { readCertificates } from '@kontiki/daemon/tls';
 import { type Chain, includes, isIssuedBy, isSameAuthority, titleOf } from '../../certificates/chain.js';
 import type { ClusterFolder, Holder } from '../../certificates/cluster-folder.js';
 import { error, type Finding } from '../../certificates/diagnose.js';
+import { isDelivered, lastDelivery, RECORD_FILE } from './delivery.js';
 import type { Report } from './report.js';
 
 const ENDPOINTS = /^export ETCDCTL_ENDPOINTS=.*$/m;
@@ -29,6 +30,26 @@ export async function checkHolder(
     report.add(folder.at(name, 'env'), { severity: 'warning', cause, remedy: folder.command('cluster sync') });
   }
   return ofCaFile.length + ofCertificate.length === 0;
+}
+
+/** Reports clients to which `cert auto-renew` has not copied their files. Unlike members, they cannot be asked. */
+export async function checkDeliveries(report: Report, folder: ClusterFolder): Promise<void> {
+  for (const holder of await folder.holders()) {
+    const { name, kind, certFile } = holder;
+    const record = kind === 'client' ? await lastDelivery(folder, name) : undefined;
+    // The check of the files reports one that cannot be read.
+    if (record === undefined || (await isDelivered(folder, holder).catch(() => true))) continue;
+    const remedy =
+      `make sure that the copy program handles ${name}, and run \`${folder.command('cert auto-renew --copy PROGRAM')}\`. ` +
+      `If you have copied the files yourself, delete ${folder.at(name, RECORD_FILE)}`;
+    const risk = `so ${name} may have a certificate that expires earlier`;
+    report.add(
+      certFile,
+      record.sha256 === undefined
+        ? error(`the last copy of its files failed or is not finished, ${risk}`, remedy)
+        : { severity: 'warning', cause: `its files have changed since they were last copied, ${risk}`, remedy },
+    );
+  }
 }
 
 /** Reports a replacement of the CA that is under way, with its next step. */

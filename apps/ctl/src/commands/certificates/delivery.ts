@@ -12,18 +12,23 @@ import type { ClusterFolder, Holder } from '../../certificates/cluster-folder.js
 import { replaceFile } from '../../certificates/durable-files.js';
 import type { Invocation } from '../../command-line/command.js';
 
-const RECORD_FILE = '.copied.json';
+export const RECORD_FILE = '.copied.json';
 /** A machine that hangs must not keep the others from getting their files. */
 const COPY_TIMEOUT_SECONDS = 120;
 const GRACE_MS = 5000;
 
-interface DeliveryRecord {
+interface ProgramHashes {
+  /** A hash of the path and contents of the program that made the last complete copy. */
+  readonly program?: string | undefined;
+  /** The same, without comments and without the `case` branches of other holders. */
+  readonly ownPart?: string | undefined;
+}
+
+interface DeliveryRecord extends ProgramHashes {
   /** Identifies the key that the holder had after the last complete copy. */
   readonly key: string;
   /** Of the files of that copy. Absent from the start of the next one until its end. */
   readonly sha256?: string;
-  /** A hash of the path and contents of the program that made the last complete copy. */
-  readonly program?: string | undefined;
   /** Whether a program was given a new key. If that one did not work, its successor must copy the key too. */
   readonly hasNewKey?: boolean;
 }
@@ -46,7 +51,12 @@ export async function isDelivered(folder: ClusterFolder, holder: Holder): Promis
 /** Whether the files or the program have changed. A faulty program may have exited with 0 without copying anything. */
 export async function needsDelivery(invocation: Invocation, folder: ClusterFolder, holder: Holder): Promise<boolean> {
   const last = await lastDelivery(folder, holder.name);
-  return last?.program !== (await hashOfProgram(invocation)) || !(await isDelivered(folder, holder));
+  const hashes = await hashesOfProgram(invocation, folder, holder.name);
+  if (last === undefined || !isSameProgram(last, hashes) || !(await isDelivered(folder, holder))) return true;
+  // Either hash may be the one that shows the next change to be irrelevant, and records of 0.4.0 have only one.
+  if (last.program !== hashes.program || last.ownPart !== hashes.ownPart)
+    await writeRecord(folder, holder.name, { ...last, ...hashes });
+  return false;
 }
 
 /** @throws Error if the program or the verification fails */
@@ -58,16 +68,14 @@ export async function deliver(
 ): Promise<void> {
   const { flags, host } = invocation;
   const { name, kind, caFile, certFile, keyFile } = holder;
-  const record = (content: DeliveryRecord): Promise<void> =>
-    replaceFile(folder.at(name, RECORD_FILE), `${JSON.stringify(content)}\n`);
   const key = keyIdOf((await readCertificates(certFile))[0]!);
   const last: DeliveryRecord = (await lastDelivery(folder, name)) ?? { key };
   const { hasNewKey = false } = last;
-  const programHash = await hashOfProgram(invocation);
+  const hashes = await hashesOfProgram(invocation, folder, name);
   // After `cert renew --new-key`, the certificate alone would not match the holder's key.
-  const needsKey = last.key !== key || (hasNewKey && last.program !== programHash);
+  const needsKey = last.key !== key || (hasNewKey && !isSameProgram(last, hashes));
   const files = [caFile, ...(needsKey ? [keyFile] : []), certFile, folder.at(name, BROWSER_FILE)];
-  await record({ key: last.key, program: last.program, hasNewKey });
+  await writeRecord(folder, name, { key: last.key, program: last.program, ownPart: last.ownPart, hasNewKey });
   const program = flags.text('copy');
   const command = [program, ...files.filter((file) => existsSync(file)).map((file) => resolve(file))];
   const env = { CERT_NAME: name, CERT_KIND: kind, CERT_HOST: member?.host ?? '' };
@@ -85,17 +93,45 @@ export async function deliver(
     throw new Error(`its files were not copied, because ${program} ${cause}: fix that, and the next run copies them`);
   }
   await member?.verify();
-  await record({ key, sha256: await hashOf(holder), program: programHash, hasNewKey: hasNewKey || needsKey });
+  await writeRecord(folder, name, { key, sha256: await hashOf(holder), ...hashes, hasNewKey: hasNewKey || needsKey });
   host.stdout.write(`${name}: copied${member === undefined ? '' : ', and the member serves it'}\n`);
 }
 
-async function hashOfProgram({ flags, host }: Invocation): Promise<string> {
+function writeRecord(folder: ClusterFolder, name: string, record: DeliveryRecord): Promise<void> {
+  return replaceFile(folder.at(name, RECORD_FILE), `${JSON.stringify(record)}\n`);
+}
+
+function isSameProgram(last: ProgramHashes, present: ProgramHashes): boolean {
+  return last.program === present.program || last.ownPart === present.ownPart;
+}
+
+async function hashesOfProgram(
+  { flags, host }: Invocation,
+  folder: ClusterFolder,
+  name: string,
+): Promise<ProgramHashes> {
   const program = flags.text('copy');
   const folders = basename(program) === program ? (host.env['PATH'] ?? '').split(delimiter) : ['.'];
   const path = folders.map((folder) => resolve(folder, program)).find((file) => existsSync(file)) ?? program;
   // A program may be executable without being readable.
   const contents = await readFile(path).catch(() => '');
-  return createHash('sha256').update(`${path}\0`).update(contents).digest('hex');
+  const others = (await folder.holders()).map((holder) => holder.name).filter((each) => each !== name);
+  const hash = (data: string | Buffer): string => createHash('sha256').update(`${path}\0`).update(data).digest('hex');
+  return { program: hash(contents), ownPart: hash(withoutBranches(contents.toString('latin1'), others)) };
+}
+
+/**
+ * A shell script without comment lines, blank lines, and the branches `client/NAME) … ;;` and `NAME) … ;;` of these
+ * holders. A copy often restarts an application, so a branch for a new client must not repeat the copies of the others.
+ */
+function withoutBranches(script: string, names: readonly string[]): string {
+  // These two are also the values of CERT_KIND.
+  const patterns = names
+    .filter((name) => name !== 'client' && name !== 'member')
+    .map((name) => name.replaceAll('.', '\\.'));
+  const label = `["']?(?:(?:client|member)/)?(?:${patterns.join('|')})["']?`;
+  const branch = new RegExp(`^[ \\t]*${label}(?: *\\| *${label})*\\)(?:(?!\\besac\\b)[^])*?;;`, 'gm');
+  return script.replace(branch, '').replace(/^[ \t]*(?:#(?!!).*)?\n/gm, '');
 }
 
 async function hashOf({ caFile, certFile }: Holder): Promise<string> {
