@@ -334,6 +334,100 @@ describe('the life of a cluster, with a kill between any two writes', () => {
       expect([(await autoRenew()).code, copied]).toEqual([0, expect.arrayContaining(['alice'])]);
     });
 
+    it('cert check names a client whose files were not copied, until they are', async () => {
+      const fail = async (): Promise<string> => {
+        await age('alice');
+        await autoRenew('', async () => 1);
+        expect(await bench.ctl('cert check @/c')).toMatchObject(problem('alice'));
+        const { code, stderr } = await ctl('cert check');
+        expect([code, stderr]).toEqual([1, expect.stringMatching(/alice.*the last copy .* failed/)]);
+        return stderr;
+      };
+      const check = async (): Promise<string> => {
+        const { stdout, stderr } = await ctl('cert check --within 1m');
+        return stdout + stderr;
+      };
+      const [, remedy] = /`kontikictl (cert auto-renew .*?)`/.exec(await fail())!;
+      await bench.ctl(`${remedy!.replace('PROGRAM', 'program')} --command-timeout 30s`, { execute: copyFiles });
+      expect(await check()).not.toMatch(/Problem|Warning/);
+      await succeeds('cert renew alice');
+      expect(await check()).toMatch(/Warning: .*alice.*changed since/);
+      rmSync(bench.at(/delete @\/(\S+)/.exec(await fail())![1]!));
+      expect(await check()).not.toMatch(/Problem|Warning/);
+    });
+
+    it.each([
+      ['a line', 'client/shop) cp "$@" shop ;;'],
+      ['several lines', '# The shop.\n"shop")\n  cp "$@" shop\n  ;;\n'],
+    ])('copies nothing to the others if the program gets %s for a new client', async (_, branch) => {
+      const write = (...branches: readonly string[]): void =>
+        bench.write('script', `#!/bin/sh\ncase $CERT_KIND/$CERT_NAME in\n${branches.join('\n')}\nesac\n`);
+      write('client/alice) wrong ;;', '*) cp "$@" run ;;');
+      await autoRenew('--copy @/script');
+      // As 0.4.0 has written it.
+      const { key, sha256, program } = JSON.parse(bench.read('c/alice/.copied.json'));
+      bench.write('c/alice/.copied.json', JSON.stringify({ key, sha256, program }));
+      expect([(await autoRenew('--copy @/script')).code, copied]).toEqual([0, []]);
+      const issued = await ctl('cert issue shop --no-login');
+      write(branch, 'client/alice) wrong ;;', '*) cp "$@" run ;;');
+      expect([(await autoRenew('--copy @/script')).code, copied]).toEqual([0, ['shop']]);
+      write(branch, 'client/alice) right ;;', '*) cp "$@" run ;;');
+      expect([(await autoRenew('--copy @/script')).code, copied]).toEqual([0, ['alice']]);
+      expect(issued.stdout).toContain('--copy');
+    });
+
+    it.each([
+      ['--valid-for 90d', 90],
+      ['', 3650],
+    ])('gives back the lifetime of cert renew %s that the end of the CA has shortened', async (flags, days) => {
+      await age('ca', 0);
+      const now = vi.spyOn(Date, 'now').mockReturnValue(Date.now() - 600 * MINUTE_MS);
+      await ctl(`cert renew alice ${flags}`.trim()).finally(() => now.mockRestore());
+      await succeeds('cert renew ca');
+      expect(await autoRenew()).toMatchObject({ code: 0 });
+      expect(minutesLeft('run/alice/client.crt') / 1440).toBeCloseTo(days, 0);
+    });
+
+    it('leaves long-lived certificates alone in the last third of the CA', async () => {
+      const now = vi.spyOn(Date, 'now').mockReturnValue(Date.now() - 3000 * 1440 * MINUTE_MS);
+      for (const name of ['ca', 'alice']) await ctl(`cert renew ${name}`);
+      now.mockRestore();
+      copy('c/m1', 'run/m1');
+      const before = bench.read('c/alice/client.crt');
+      expect(minutesLeft('c/alice/client.crt') / 1440).toBeCloseTo(650, 0);
+      expect(await autoRenew()).toMatchObject({ code: 0, stdout: expect.not.stringMatching(/Warning|renewed/) });
+      expect(bench.read('c/alice/client.crt')).toBe(before);
+    });
+
+    it.each(['m1 admin', 'm1 --add-host 192.0.2.1', 'ca'])(
+      'a saved folder works after the remedies that it prints, if the lost one ran cert renew %s',
+      async (renewal) => {
+        await age('m1 admin', 90);
+        await age('ca', 1);
+        rmSync(bench.at('earlier'), { recursive: true, force: true });
+        copy('c', 'earlier');
+        await ctl(`cert renew ${renewal}`);
+        await autoRenew('--valid-for 30m');
+        const { subjectAltName } = new X509Certificate(bench.read('run/m1/member.crt'));
+        rmSync(bench.at('c'), { recursive: true });
+        copy('earlier', 'c');
+        const { stderr } = await autoRenew();
+        const remedies = [...stderr.matchAll(/`kontikictl (cert renew.*?)`/g)].map(([, words]) => words!);
+        expect(remedies, stderr).not.toEqual([]);
+        for (const words of remedies) expect(await bench.ctl(words)).toMatchObject({ code: 0 });
+        expect(await autoRenew()).toMatchObject({ code: 0, stderr: '' });
+        expect(new X509Certificate(bench.read('run/m1/member.crt')).subjectAltName).toBe(subjectAltName);
+        expect(await canWrite('run/alice')).toBe(true);
+      },
+    );
+
+    it('an expired admin works again after the command that the error names', async () => {
+      await age('admin', 90);
+      const { stderr } = await runAs('admin', 'get a');
+      await bench.ctl(/`kontikictl (.*)`/.exec(stderr)?.[1] ?? expect.unreachable(stderr));
+      expect(await runAs('admin', 'get a')).toMatchObject({ code: 0 });
+    });
+
     it("agrees with cert check about a deleted user's expired certificate", async () => {
       await succeeds('cert issue left');
       await runAs('admin', 'user delete left');
@@ -541,6 +635,8 @@ print(web.build_opener(web.ProxyHandler({}), web.HTTPSHandler(context=context)).
     await killEverywhere(`cluster add m2=127.0.0.1:${ports[2]}:${ports[3]}`);
     expect(bench.read('c/alice/env')).toContain(`:${ports[2]}`);
     expect(bench.read('c/m2/ca.crt')).toBe(bench.read('c/m1/ca.crt'));
+    const [leaf, ca] = ['member.crt', 'ca.crt'].map((name) => new X509Certificate(bench.read(`c/m2/${name}`)).validTo);
+    expect(leaf).toBe(ca);
     await changesNothing('cert replace-ca finish --clients-updated', 'start it, or remove it');
   });
 

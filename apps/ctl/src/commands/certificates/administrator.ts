@@ -1,4 +1,5 @@
 import { type DeepPartial, type MethodDefinition, rpc } from '@kontiki/proto';
+import { checkAdminExpiry } from '../../certificates/admin-expiry.js';
 import { ADMIN, ClusterFolder } from '../../certificates/cluster-folder.js';
 import type { MemberUrls } from '../../certificates/member-address.js';
 import { type Invocation, inheritedFlags } from '../../command-line/command.js';
@@ -64,6 +65,7 @@ export class Administrator implements AsyncDisposable {
     route?: Pick<Settings, 'endpoints' | 'tls'> & { readonly timeoutMs: number },
   ): Promise<Administrator> {
     const { timeoutMs = invocation.flags.number('command-timeout'), ...target } = route ?? {};
+    await checkAdminExpiry(folder);
     const { certFile, keyFile, caFile } = folder.holder(ADMIN, 'client');
     const settings = {
       ...limitsOf(invocation.flags),

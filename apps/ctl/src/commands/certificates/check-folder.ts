@@ -12,7 +12,7 @@ import { failedWith } from '../../session/error-kinds.js';
 import { Administrator, leaderRemedy } from './administrator.js';
 import { checkConnections } from './check-connections.js';
 import { checkFile, checkSecrets } from './check-files.js';
-import { checkHolder, checkReplacement } from './check-holders.js';
+import { checkDeliveries, checkHolder, checkReplacement } from './check-holders.js';
 import { type Caller, checkAnswer, checkPeerUrl, readCaller } from './check-members.js';
 import { intermediateRenewal } from './holder-files.js';
 import { OUTDATED_REMEDY, signOfLaterFiles, signOfOtherAuthority } from './outdated-folder.js';
@@ -40,6 +40,7 @@ export async function checkFolder(invocation: Invocation, folder: ClusterFolder,
     if (!(await checkHolder(report, folder, holder, chains.get(name)))) stale.add(name);
   }
   await checkSecrets(report, folder.path);
+  await checkDeliveries(report, folder);
   const endpoints = members.map((member) => ({ ...member, isListed: true }));
   const addHost = folder.command('cert renew NAME --add-host ADDRESS');
   await Promise.all([
@@ -116,7 +117,7 @@ async function checkMember(
   const { answer, metrics } = await checkAnswer(report, clientUrl, first, caller, remedies);
   const loaded = (metrics?.expiries ?? []).filter(({ kind }) => kind === 'ca');
   const ofLater = await signOfLaterFiles(folder, name, shown, loaded);
-  if (ofLater !== undefined) return report.add(clientUrl, error(ofLater, OUTDATED_REMEDY));
+  if (ofLater !== undefined) return report.add(clientUrl, ofLater);
   const sign = metrics && findReplacement(metrics);
   if (sign?.kind === 'old-connections') report.addReplacement(clientUrl, { ...sign, cause: `it ${sign.cause}` });
   const known = [...(await folder.authorities()).values()].flat().map(keyIdOf);
@@ -174,7 +175,7 @@ function remediesOf(folder: ClusterFolder, name: string, kind: Holder['kind']): 
       : '';
   return {
     renew: (flags) => ifDeparted + folder.command(`cert renew ${name}${flags}`),
-    renewAuthority: `${folder.command('cert renew ca')}, unless that was done; copy each ca.crt`,
+    renewAuthority: `${folder.command('cert renew ca')}, unless that was done; then ${folder.command('cert renew')}; copy the .crt files`,
     renewIntermediate: intermediateRenewal(folder),
   };
 }

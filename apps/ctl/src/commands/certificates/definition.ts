@@ -9,7 +9,11 @@ const DIR: Flag = {
   initial: 'cluster',
   usage: 'cluster folder, which cluster init creates',
 };
-const VALID_FOR: Flag = { name: 'valid-for', type: 'string', initial: '365d', usage: 'lifetime of the certificates' };
+const VALID_FOR: Flag = {
+  name: 'valid-for',
+  type: 'string',
+  usage: 'lifetime of the certificates (default 365d, or that of the CA: see cluster init)',
+};
 const CA_KEY: Flag = { name: 'ca-key', type: 'string', usage: 'private key file of the CA, if it is not in --dir' };
 const existingCa = (usage: string): readonly Flag[] => [
   { name: 'ca-cert', type: 'string', usage },
@@ -26,6 +30,10 @@ another address from which the member connects to its peers.
 
 With --backup-machine, the folder is complete for \`cluster deploy\`. It then describes an encrypted backup, keeps an hour
 of history, and enables the audit log.
+
+Certificates of members and applications last as long as the new CA, ten years. Those of people and the administrator
+last 365 days. With --valid-for or --ca-cert, later certificates of the folder all last 365 days by default. Safari
+opens the console only if the members' certificates last at most 825 days, as with --valid-for 820d.
 `;
 const DEPLOY = `
 Logs in to each machine with the system's ssh, as root or as a user with sudo. It inspects all machines and prints its
@@ -216,7 +224,11 @@ export const certCommand: Command = {
       description: RENEW,
       flags: [
         ...[DIR, ...existingCa('renew files that this CA certificate issued, without a cluster folder')],
-        { name: 'valid-for', type: 'string', usage: 'lifetime of the certificates (default 365d, or 3650d for a CA)' },
+        {
+          name: 'valid-for',
+          type: 'string',
+          usage: 'lifetime of the certificates (default as in cluster init, or 3650d for a CA)',
+        },
         {
           name: 'new-key',
           type: 'bool',

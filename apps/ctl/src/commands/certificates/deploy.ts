@@ -1,6 +1,7 @@
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { checkAdminExpiry } from '../../certificates/admin-expiry.js';
 import { ClusterFolder, type Holder } from '../../certificates/cluster-folder.js';
 import type { Invocation, Run } from '../../command-line/command.js';
 import { describeStep } from '../../deploy/describe.js';
@@ -23,6 +24,7 @@ export const deploy: Run = async (invocation) => {
   const options = optionsOf(invocation);
   const path = folderPathOf(invocation);
   await using folder = await (flags.isOn('dry-run') ? ClusterFolder.open(path) : ClusterFolder.openToChange(path));
+  if (options.filesOnly === undefined) await checkAdminExpiry(folder);
   const wanted = await readWanted(folder, (holder) => checkHolder(folder, holder));
   const names = wanted.services.map(({ name }) => name);
   const unknown = [...(options.filesOnly ?? []), ...options.start].find((name) => !names.includes(name));

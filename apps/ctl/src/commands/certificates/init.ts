@@ -20,6 +20,7 @@ import {
   memberFiles,
   startCommand,
 } from '../../certificates/folder-files.js';
+import { applicationLifetimeMs, recordLifetimes } from '../../certificates/lifetimes.js';
 import { checkMembers, parseMember } from '../../certificates/member-address.js';
 import { parseSettings } from '../../certificates/settings-text.js';
 import { configure } from '../../certificates/shared-settings.js';
@@ -41,11 +42,21 @@ export const init: Run = async (invocation) => {
   if (isForDeploy && members.some(({ name }) => name.toLowerCase() === BACKUP)) {
     throw new Error(`the name ${BACKUP} is that of the backup service: choose another`);
   }
+  const isLongLived = !flags.isSet('valid-for') && !flags.isSet('ca-cert');
   const folder = await ClusterFolder.create(flags.text('dir'), members, files, async (planned) => {
     const authority = await nextAuthority(invocation);
     const { chain, keyText } = authority;
     const bootstrap: Bootstrap = { members, state: 'new', token: `cluster-${randomBytes(8).toString('hex')}` };
-    const options = { authority, trusted: trustedPart(chain, 'member'), validMs };
+    if (isLongLived) await planned.update({ longLived: [1] });
+    const options = {
+      authority,
+      trusted: trustedPart(chain, 'member'),
+      validMs: lifetimeOf(flags, applicationLifetimeMs(planned)),
+    };
+    await recordLifetimes(planned, authority, [
+      ...members.map(({ name }) => [name, options.validMs] as const),
+      [ADMIN, validMs],
+    ]);
     const shared = parseSettings(files[SETTINGS_FILE]!);
     const folders = new Map<string, Files>([[join('ca', '1'), { 'ca.crt': pemOf(chain), 'ca.key': keyText }]]);
     for (const member of members) {
@@ -53,7 +64,8 @@ export const init: Run = async (invocation) => {
       folders.set(member.name, await memberFiles(member, { ...options, config }));
     }
     if (isForDeploy) {
-      const backup = await authority.issue({ CN: BACKUP }, { hosts: [], usages: ['client'] }, validMs);
+      const backup = await authority.issue({ CN: BACKUP }, { hosts: [], usages: ['client'] }, options.validMs);
+      await recordLifetimes(planned, authority, [[BACKUP, options.validMs]]);
       folders.set(BACKUP, clientFiles(backup, chain, planned.environment(BACKUP)));
     }
     const root = await authority.issue({ CN: 'root' }, { hosts: [], usages: ['client'] }, validMs);
@@ -62,11 +74,16 @@ export const init: Run = async (invocation) => {
   if (members.length % 2 === 0) {
     host.stderr.write(`Warning: ${members.length} members survive no more failures than ${members.length - 1}\n`);
   }
+  const renewal = isLongLived
+    ? `Certificates of members and applications last ten years, like the CA. After a year, run: ${folder.command(`cert renew ${ADMIN}`)}
+   Safari rejects server certificates above 825 days. To open the console in it, create the folder with --valid-for 820d.`
+    : `Renew the certificates from a timer, or they all expire after ${flags.isSet('valid-for') ? flags.text('valid-for') : '365d'}: kontikictl cert auto-renew --help`;
   if (isForDeploy) {
     const key = `${folder.at(BACKUP_KEY_FILE)} decrypts the backups. After deploying, move it to a safe place.\n`;
     return host.stdout.write(`1. Check ${folder.at(SETTINGS_FILE)} and ${folder.at(DEPLOY_FILE)}.
 2. Install and start everything: ${folder.command('cluster deploy --package kontiki_*.deb')}
 3. Work as root: . ${shellWord(folder.at(ADMIN, 'env'))}
+4. ${renewal}
 ${BACKUP_KEY_FILE in files ? key : ''}Keep ${folder.path} secret and backed up: it has the key of the CA.
 `);
   }
@@ -74,7 +91,7 @@ ${BACKUP_KEY_FILE in files ? key : ''}Keep ${folder.path} secret and backed up: 
   host.stdout.write(`1. Copy each member's folder to its machine, and start the member beside the folder:
 ${starts.join('')}2. Enable authentication: ${folder.command('cluster enable-auth')}
 3. Work as root: . ${shellWord(folder.at(ADMIN, 'env'))}
-4. Renew the certificates from a timer, or they all expire after ${flags.text('valid-for')}: kontikictl cert auto-renew --help
+4. ${renewal}
 Emergency compaction is on: old history is dropped before it fills the database. See ${folder.at(SETTINGS_FILE)}.
 Keep ${folder.path} secret and backed up: it has the key of the CA.
 `);
