@@ -127,6 +127,8 @@ const lostData: Rule = ({ service, facts: { data }, member }, { options, cluster
 };
 
 function clusterRefusal({ wanted, options, cluster, members, unreachable, isFounded }: Situation): string | undefined {
+  const forced = unreachable.find((service) => forcesNewCluster(configOf(service)));
+  if (forced !== undefined) return `${forced.source}/config.yml has force-new-cluster. Delete that line`;
   if (!isFounded) {
     const machines = [...new Set(unreachable.map(({ machine }) => machine))];
     return machines.length === 0

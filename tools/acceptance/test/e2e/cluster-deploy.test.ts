@@ -29,7 +29,8 @@ writer=$!`;
 
 describe.skipIf(!canCreateMachines())('cluster deploy', () => {
   let rig;
-  const setQuota = (bytes) => `sed -i 's/^#\\? \\?quota-backend-bytes:.*/quota-backend-bytes: ${bytes}/' ${DIR}/settings.yml`;
+  const setQuota = (bytes) =>
+    `sed -i 's/^#\\? \\?quota-backend-bytes:.*/quota-backend-bytes: ${bytes}/' ${DIR}/settings.yml`;
   const configOn = (i) => readFileSync(rig.on(`10.0.0.${i}`, `var/lib/kontiki/m${i}/config.yml`), 'utf8');
   beforeAll(async () => {
     rig = await DeployedMachines.create();
@@ -41,17 +42,22 @@ describe.skipIf(!canCreateMachines())('cluster deploy', () => {
     await rig.run(`kontikictl cluster init --dir ${DIR} m1=10.0.0.1 m2=10.0.0.2 m3=10.0.0.3 --backup-machine 10.0.0.9`);
     const file = rig.at("ann's cluster/deploy.yml");
     const to = `backup-to: ${JSON.stringify(`/var${DESTINATION}`)}`;
-    writeFileSync(file, readFileSync(file, 'utf8').replace(/^backup-to:.*/m, () => to));
+    writeFileSync(
+      file,
+      readFileSync(file, 'utf8').replace(/^backup-to:.*/m, () => to),
+    );
     await rig.run(`cp -a ${DIR} first-copy && cp kontiki_1_all.deb "the package's.deb"`);
     rig.writePackage('other.deb', { version: '1', architecture: 's390x' });
 
-    expect(await rig.run(`${DEPLOY} --package kontiki_1_all.deb --dry-run`)).toMatch(/m1 on 10.0.0.1: install kontiki 1/);
+    expect(await rig.run(`${DEPLOY} --package kontiki_1_all.deb --dry-run`)).toMatch(
+      /m1 on 10.0.0.1: install kontiki 1/,
+    );
     expect(await rig.run(`${DEPLOY} --package other.deb`, 1)).toMatch(/this one is for s390x/);
     expect(await rig.run(`${DEPLOY} --package ${DIR}/deploy.yml`, 1)).toMatch(/--package must name/);
     expect(await rig.run(DEPLOY, 1)).toMatch(/lacks the unit kontikid.service. Add --package/);
     const down = await rig.run(`mv ../machines/10.0.0.3.pid ../down; ${DEPLOY} --package kontiki_1_all.deb`, 1);
     await rig.run('mv ../down ../machines/10.0.0.3.pid');
-    expect(down).toMatch(/No route to host[^]*Make 10.0.0.3 reachable/);
+    expect(down).toMatch(/No route to host[\s\S]*Make 10.0.0.3 reachable/);
     for (const machine of MACHINES) expect(readdirSync(rig.on(machine, 'var/lib'))).toEqual(['dpkg']);
     await rig.run(`diff -r -x .lock ${DIR} first-copy`);
   });
@@ -61,7 +67,9 @@ describe.skipIf(!canCreateMachines())('cluster deploy', () => {
     expect(text.match(/^Inspecting/gm)?.length).toBeGreaterThan(10);
     expect(text).toContain(`${DESTINATION} is sound`);
     expect(text).toContain('backup.key decrypts the snapshot');
-    expect(await rig.run(`. ${DIR}/admin/env && kontikictl put greeting hello && kontikictl auth status`)).toContain('Status: true');
+    expect(await rig.run(`. ${DIR}/admin/env && kontikictl put greeting hello && kontikictl auth status`)).toContain(
+      'Status: true',
+    );
     for (const i of [1, 2, 3]) expect(configOn(i)).toMatch(/^initial-cluster-state: existing$/m);
     const secrets = `<(grep -hv '^[-#]' ${DIR}/backup.key ${DIR}/ca/1/ca.key ${DIR}/admin/client.key)`;
     expect(await rig.run(`grep -rlFf ${secrets} ../machines/*/{etc,var,root}`, 1)).toBe('');
@@ -90,14 +98,16 @@ describe.skipIf(!canCreateMachines())('cluster deploy', () => {
     const written = readFileSync(rig.at('written'), 'utf8').trim().split('\n');
     expect(written[0]).toMatch(/^load/);
     expect(stored).toEqual(expect.arrayContaining(written));
-    expect((await rig.run('kontikictl endpoint status --write-out json')).match(/"dbSizeQuota":3000000000/g)).toHaveLength(3);
+    expect(
+      (await rig.run('kontikictl endpoint status --write-out json')).match(/"dbSizeQuota":3000000000/g),
+    ).toHaveLength(3);
     await rig.run(`kontikictl snapshot status ${DIR}/before-upgrade.db`);
     expect(await rig.run(`${DEPLOY} --package kontiki_1_all.deb`, 1)).toContain('add --allow-downgrade');
   });
 
   it('refuses an outdated folder, which works again after the printed steps', async () => {
     const text = await rig.run('kontikictl cluster deploy --dir first-copy', 1);
-    expect(text).toMatch(/which this folder does not know[^]*set quota-backend-bytes: "3000000000" in settings.yml/);
+    expect(text).toMatch(/which this folder does not know[\s\S]*set quota-backend-bytes: "3000000000" in settings.yml/);
     const before = rig.processes();
     await rig.run(`echo 'quota-backend-bytes: "3000000000"' >> first-copy/settings.yml`);
     await rig.run('kontikictl cluster deploy --dir first-copy');
@@ -113,9 +123,13 @@ describe.skipIf(!canCreateMachines())('cluster deploy', () => {
 
   it('puts the previous settings back if a member does not start, and leaves the others alone', async () => {
     const before = { configs: [1, 2, 3].map(configOn), processes: rig.processes() };
-    await rig.run(`cp ${DIR}/settings.yml good.yml; sed -i 's|^audit-log:.*|audit-log: /proc/none/MEMBER.log|' ${DIR}/settings.yml`);
+    await rig.run(
+      `cp ${DIR}/settings.yml good.yml; sed -i 's|^audit-log:.*|audit-log: /proc/none/MEMBER.log|' ${DIR}/settings.yml`,
+    );
     const text = await rig.run(DEPLOY, 1);
-    expect(text).toMatch(/has failed \(m. on 10.0.0..: restart\)[^]*last log lines[^]*\/proc\/none[^]*previous settings again/);
+    expect(text).toMatch(
+      /has failed \(m. on 10.0.0..: restart\)[\s\S]*last log lines[\s\S]*\/proc\/none[\s\S]*previous settings again/,
+    );
     expect([1, 2, 3].map(configOn)).toEqual(before.configs);
     expect(rig.processes().filter((pid) => !before.processes.includes(pid))).toHaveLength(1);
     await rig.run(`cp good.yml ${DIR}/settings.yml && ${DEPLOY} && kontikictl endpoint health`);
@@ -123,7 +137,7 @@ describe.skipIf(!canCreateMachines())('cluster deploy', () => {
 
   it('starts a stopped member or backup only when it is named, and restarts no other meanwhile', async () => {
     await rig.run('ssh 10.0.0.3 systemctl stop kontikid; ssh 10.0.0.9 systemctl stop kontiki-backup');
-    expect(await rig.run(DEPLOY, 1)).toMatch(/add --start backup[^]*add --start m3/);
+    expect(await rig.run(DEPLOY, 1)).toMatch(/add --start backup[\s\S]*add --start m3/);
     expect(await rig.run(`${setQuota(4000000000)}; ${DEPLOY}`, 1)).toContain('the others have no quorum');
     expect(configOn(1)).toContain('3000000000');
     await rig.run(`${setQuota(3000000000)}; ${DEPLOY} --start m3,backup && kontikictl endpoint health`);

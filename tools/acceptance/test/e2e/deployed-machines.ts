@@ -50,7 +50,9 @@ export class DeployedMachines {
 
   /** The process of each member, and of the backup. */
   processes() {
-    return MACHINES.map((machine, i) => readFileSync(this.on(machine, `kontiki${i < 3 ? 'd' : '-backup'}.pid`), 'utf8'));
+    return MACHINES.map((machine, i) =>
+      readFileSync(this.on(machine, `kontiki${i < 3 ? 'd' : '-backup'}.pid`), 'utf8'),
+    );
   }
 
   async [Symbol.asyncDispose]() {

@@ -1,0 +1,80 @@
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { ageDecryptor, generateKey } from '../../src/backup/storage/age.js';
+import { ClusterFolder } from '../../src/certificates/cluster-folder.js';
+import { settingOf } from '../../src/deploy/member-config.js';
+import { BACKUP_VARIABLES, configOf } from '../../src/deploy/model.js';
+import { readWanted } from '../../src/deploy/wanted.js';
+import { Workbench } from '../certificates/workbench.js';
+
+let bench;
+beforeEach(() => {
+  bench = new Workbench();
+});
+afterEach(() => {
+  vi.unstubAllEnvs();
+  bench[Symbol.dispose]();
+});
+
+const init = (flags) => bench.ctl(`cluster init --dir @/cluster m1=10.0.0.1 m2=10.0.0.2 m3=10.0.0.3 ${flags}`.trim());
+const wanted = async () => readWanted(await ClusterFolder.open(bench.at('cluster')), async () => undefined);
+const variables = async () => (await wanted()).services.at(-1).files.get(BACKUP_VARIABLES).toString();
+
+it.each([
+  ['', '', ''],
+  ['--backup-machine 10.0.0.9', '1h', 'm1.audit.log'],
+  ['--backup-machine 10.0.0.9 --no-compaction', '', 'm1.audit.log'],
+])('init "%s" sets the compaction "%s" and the audit log "%s"', async (flags, retention, log) => {
+  await init(flags);
+  const config = configOf((await wanted()).services[0]);
+  expect(['auto-compaction-retention', 'audit-log'].map((key) => settingOf(config, key))).toEqual([retention, log]);
+});
+
+it('generates a key once, hides the folder from git, and sends no secret of the operator to a machine', async () => {
+  expect((await init('--backup-machine m2')).stdout).toMatch(/backup.key .* move it to a safe place/);
+  const key = bench.read('cluster/backup.key');
+  expect((await init('--backup-machine m2')).code).toBe(1);
+  expect(bench.read('cluster/backup.key')).toBe(key);
+  expect(bench.read('cluster/.gitignore')).toMatch(/^\*$/m);
+  expect(await variables()).toContain(`--recipient=${(await ageDecryptor('', key)).recipients[0]}`);
+  const { services } = await wanted();
+  expect(services.at(-1).machine).toBe('10.0.0.2');
+  const sent = services.flatMap(({ files }) => [...files.values()]).join();
+  for (const file of ['backup.key', 'ca/1/ca.key', 'admin/client.key']) {
+    expect(sent).not.toContain(bench.read(`cluster/${file}`).split('\n')[1]);
+  }
+});
+
+it("uses the instance role or the named file for a bucket, never this machine's variables", async () => {
+  vi.stubEnv('AWS_ACCESS_KEY_ID', 'of-the-laptop');
+  const { recipient } = await generateKey();
+  await init(`--backup-machine m1 --backup-to s3://bucket/main --backup-recipient ${recipient}`);
+  expect(bench.contents('cluster')).not.toHaveProperty(['backup.key']);
+  expect(await variables()).toContain('--s3-metadata-service');
+  expect(await variables()).not.toContain('AWS_');
+  bench.write('cluster/s3.env', '\ufeff# keys\r\nexport AWS_ACCESS_KEY_ID="id"\r\naws_secret_access_key = a$b\r\n');
+  bench.write('cluster/deploy.yml', bench.read('cluster/deploy.yml').replace(/# For s3.*\n# /, ''));
+  expect(await variables()).toContain('AWS_ACCESS_KEY_ID=id\nAWS_SECRET_ACCESS_KEY="a\\$b"\n');
+  expect(await variables()).not.toContain('--s3-metadata-service');
+});
+
+it.each([
+  ['--backup-to /srv/backup', /belongs to --backup-machine/],
+  ['--backup-machine=-oProxyCommand=x', /neither a host name/],
+  ['--backup-machine m1 --backup-to backups', /absolute path/],
+  ['--backup-machine m1 --backup-to /srv/../home/ann', /cannot write below \/home/],
+  ['--backup-machine m1 --backup-to /var/lib/kontiki/backup', /cannot write below/],
+  ['--backup-machine m1 --backup-recipient AGE-SECRET-KEY-1', /is a secret key/],
+])('init refuses %s, and writes nothing', async (flags, reason) => {
+  expect(await init(flags)).toMatchObject({ code: 128, stderr: expect.stringMatching(reason) });
+  expect(bench.contents('.')).toEqual({});
+});
+
+it('deploy names a misspelled key, and an expired administrator, before it connects', async () => {
+  await init('--backup-machine m1');
+  vi.stubEnv('PATH', '');
+  bench.write('cluster/deploy.yml', 'backup-machin: m1\n');
+  expect((await bench.ctl('cluster deploy --dir @/cluster')).stderr).toContain('cannot have backup-machin:');
+  vi.useFakeTimers({ toFake: ['Date'], now: Date.now() + 400 * 86_400_000 });
+  const { stderr } = await bench.ctl('cluster deploy --dir @/cluster').finally(() => vi.useRealTimers());
+  expect(stderr).toContain('cert renew admin');
+});

@@ -1,0 +1,396 @@
+import fc from 'fast-check';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { Authority } from '../../src/certificates/authority.js';
+import { pemOf } from '../../src/certificates/chain.js';
+import { describeStep } from '../../src/deploy/describe.js';
+import { BACKUP_HOME, BACKUP_VARIABLES, hashOf } from '../../src/deploy/model.js';
+import { planDeployment } from '../../src/deploy/plan.js';
+
+let ca, otherCa;
+beforeAll(async () => {
+  const create = async () => (await Authority.create({ renewal: '', warn() {} })).chain;
+  [ca, otherCa] = [await create(), await create()];
+});
+
+const NEWER = {
+  name: 'kontiki',
+  version: '2',
+  architecture: 'amd64',
+  machineArchitecture: 'amd64',
+  installedVersion: '1',
+  change: 'install',
+  shadows: [],
+};
+const peerUrl = (i) => `https://10.0.0.${i}:2380`;
+const configOf = (i, state = 'existing', more = '') =>
+  `name: m${i}\ndata-dir: m${i}.data\ninitial-advertise-peer-urls: ${peerUrl(i)}\ninitial-cluster-state: ${state}\n${more}`;
+
+/** A healthy cluster that matches its folder, with m1 as the leader. Tests change the folder, the machines or the list. */
+function world(size = 3) {
+  const numbers = Array.from({ length: size }, (_, i) => i + 1);
+  const memberFiles = (i) => ({ 'config.yml': configOf(i), 'ca.crt': pemOf(ca), 'member.crt': 'c', 'member.key': 'k' });
+  const folder = {
+    ...Object.fromEntries(numbers.map((i) => [`m${i}`, memberFiles(i)])),
+    backup: { 'ca.crt': pemOf(ca), 'client.crt': 'c', [BACKUP_VARIABLES]: 'v' },
+  };
+  const machines = Object.fromEntries(
+    Object.entries(folder).map(([name, files], i) => [
+      name,
+      {
+        ...{
+          state: 'active',
+          invocation: 'p1',
+          isReady: name !== 'backup',
+          missing: [],
+          dataDirectories: [],
+          device: '1',
+        },
+        files: { ...files },
+        record: { deployment: 'd1', stage: 'founded', files: { ...files } },
+        configFile: `${name}/config.yml`,
+        data: name === 'backup' ? undefined : { clusterId: 7n, nodeId: BigInt(i + 1) },
+      },
+    ]),
+  );
+  const members = numbers.map((i) => ({ id: BigInt(i), peerUrls: [peerUrl(i)], hasStarted: true, isLearner: false }));
+  const cluster = { id: 7n, leader: 1n, members, isAuthEnabled: true, users: ['backup', 'root'] };
+  const each = (change) => {
+    for (const i of numbers) change(machines[`m${i}`], folder[`m${i}`], i);
+  };
+  return { numbers, folder, machines, cluster, each, backupMachine: '10.0.0.9', stored: {}, renewed: {} };
+}
+
+function plan(w, options = {}) {
+  const directoryOf = (name) => (name === 'backup' ? BACKUP_HOME : `/var/lib/kontiki/${name}`);
+  const byPath = (name, files, convert) =>
+    Object.entries(files).map(([file, text]) => [
+      file.startsWith('/') ? file : `${directoryOf(name)}/${file}`,
+      convert(text),
+    ]);
+  const services = Object.entries(w.folder).map(([name, files]) => ({
+    ...{ name, directory: directoryOf(name), source: `cluster/${name}`, dataDirectory: '/data' },
+    role: name === 'backup' ? 'backup' : 'member',
+    machine: name === 'backup' ? w.backupMachine : `10.0.0.${name.slice(1)}`,
+    files: new Map(byPath(name, files, Buffer.from)),
+    storedConfig: w.stored[name] ?? files['config.yml'],
+    renewedHash: w.renewed[name],
+  }));
+  const facts = Object.entries(w.machines).map(([name, { files, record, ...rest }]) => [
+    name,
+    {
+      ...rest,
+      hashes: new Map(byPath(name, files, hashOf)),
+      texts: new Map(byPath(name, files, String)),
+      record: record && { ...record, files: Object.fromEntries(byPath(name, record.files, (text) => [hashOf(text)])) },
+    },
+  ]);
+  const members = w.numbers.map((i) => ({ name: `m${i}`, peerUrl: peerUrl(i), clientUrl: '' }));
+  const wanted = {
+    members,
+    services,
+    backupUser: 'backup',
+    authorities: ca,
+    deployments: ['d1'],
+    command: (words) => words,
+  };
+  const ready = new Set(facts.filter(([, { isReady }]) => isReady).map(([name]) => name));
+  const result = planDeployment(
+    wanted,
+    { facts: new Map(facts), ready, cluster: w.cluster },
+    { start: [], ...options },
+  );
+  const lines = result.steps.map((step) => describeStep(step).replace(/ on [\d.]+/, ''));
+  return { ...result, lines, refusal: result.refusals.join('\n') };
+}
+
+const STOPPED = { state: 'stopped', isReady: false };
+const BLANK = { ...STOPPED, files: {}, record: undefined, data: undefined, configFile: '' };
+const stop = (w) => {
+  w.each((machine) => Object.assign(machine, STOPPED));
+  w.cluster = undefined;
+  return w;
+};
+const changeSetting = (w, line = 'max-learners: 2\n') => {
+  w.each((_, files) => {
+    files['config.yml'] += line;
+  });
+  return w;
+};
+function unfounded() {
+  const w = stop(world());
+  for (const machine of Object.values(w.machines)) Object.assign(machine, BLANK);
+  w.each((_, files, i) => {
+    files['config.yml'] = configOf(i, 'new');
+  });
+  return w;
+}
+const restartsOf = ({ lines }) => lines.filter((line) => line.endsWith('restart'));
+
+it('does nothing if the machines match', () => {
+  expect(plan(world())).toMatchObject({ steps: [], refusals: [], left: [], warnings: [] });
+});
+
+describe('founding', () => {
+  it('starts all members, and then distributes "existing" without a restart', () => {
+    const { lines, steps } = plan(unfounded());
+    expect(lines.slice(3)).toEqual([
+      ...['start m1, m2, m3', 'enable authentication', 'update config.yml of m1, m2, m3 in the folder'],
+      ...['m1: copy config.yml', 'm2: copy config.yml', 'm3: copy config.yml'],
+      ...['backup: copy ca.crt, client.crt, kontiki-backup', 'backup: start, and verify'],
+    ]);
+    expect(String([...steps[6].files.values()])).toBe(configOf(1));
+  });
+
+  it.each([
+    ['the folder', (w) => Object.assign(w.folder.m2, { 'config.yml': configOf(2) })],
+    ["a member's record", (w) => Object.assign(w.machines.m2, { record: world().machines.m2.record })],
+    ["the backup's record", (w) => Object.assign(w.machines.backup, { record: world().machines.backup.record })],
+    ['a config.yml on a machine', (w) => Object.assign(w.machines.m2, { files: world().machines.m2.files })],
+    ['the data of one member', (w) => Object.assign(w.machines.m2, { files: w.folder.m2, data: {} })],
+  ])('does not happen again if %s shows it', (_, show) => {
+    const w = unfounded();
+    show(w);
+    const { refusal, steps } = plan(w, { start: ['m1', 'm2', 'm3'], overwrites: true, allowsDowntime: true });
+    expect(refusal).toMatch(/^m1 .* has no data .* Mount its disk/);
+    expect(steps).toEqual([]);
+  });
+
+  it('starts a member without data only if the cluster waits for it', () => {
+    const w = world();
+    Object.assign(w.machines.m3, BLANK);
+    expect(plan(w, { start: ['m3'] }).refusal).toContain('lose-a-member.md');
+    Object.assign(w.cluster.members[2], { hasStarted: false, isLearner: true });
+    expect(plan(w).lines.at(-1)).toBe('start m3');
+    w.machines.m3 = { ...world().machines.m3, ...STOPPED, data: { clusterId: 7n, nodeId: 99n } };
+    expect(plan(w).refusal).toContain('data of a removed member');
+  });
+
+  it('enables authentication later only to finish a founding', () => {
+    const w = world();
+    w.cluster.isAuthEnabled = false;
+    expect(plan(w)).toMatchObject({ lines: [], warnings: [expect.stringContaining('cluster enable-auth')] });
+    w.machines.m2.record.stage = 'founding';
+    expect(plan(w).lines[0]).toBe('enable authentication');
+  });
+});
+
+it.each([
+  ['another cluster id', { data: { clusterId: 8n } }, /data of the cluster 8/],
+  ['another data directory', { ...BLANK, dataDirectories: ['/var/lib/kontiki'] }, /other data in \/var\/lib\/kontiki/],
+  ['a member with other settings', { configFile: '' }, /runs a member that does not use/],
+  ['no programs', { missing: ['the program kontikid'] }, /Add --package/],
+  ['programs that hide the package', { package: { ...NEWER, shadows: ['/usr/local/bin/kontikid'] } }, /would hide/],
+  ['another architecture', { package: { ...NEWER, machineArchitecture: 'arm64' } }, /needs a package for arm64/],
+  ['a later version', { package: { ...NEWER, change: 'downgrade' } }, /--allow-downgrade/],
+])('refuses a machine with %s', (_, facts, reason) => {
+  const w = changeSetting(world());
+  Object.assign(w.machines.m3, facts);
+  expect(plan(w, { overwrites: true })).toMatchObject({ refusal: expect.stringMatching(reason), steps: [] });
+});
+
+it("refuses data under another CA, except to give a lost folder's cluster new files", () => {
+  const w = stop(world());
+  w.machines.m1.files['ca.crt'] = pemOf(otherCa);
+  expect(plan(w, { overwrites: true, start: ['m1'] }).refusal).toContain('does not describe');
+  expect(plan(w, { filesOnly: ['m1'] }).refusal).toContain('does not describe');
+  expect(plan(w, { filesOnly: ['m1'], overwrites: true }).lines).toEqual(['m1: copy ca.crt']);
+});
+
+it('refuses a list of members that the cluster does not have', () => {
+  const w = world();
+  w.cluster.members.pop();
+  expect(plan(w).refusal).toContain('cluster sync');
+});
+
+describe('files that the folder does not know', () => {
+  it('refuses those of an unknown deployment, unless they are the same', () => {
+    const w = world();
+    w.machines.m2.record.deployment = 'd2';
+    expect(plan(w)).toMatchObject({ steps: [], refusals: [] });
+    w.folder.m2['member.key'] = 'leaked';
+    expect(plan(w).refusal).toMatch(/does not know[\s\S]*cat \S+member.key > cluster\/m2\/member.key/);
+    expect(plan(w, { overwrites: true }).lines).toEqual(['m2: copy member.key']);
+  });
+
+  it('refuses an edit, and restarts the member once the folder has it too', () => {
+    const w = world();
+    w.machines.m2.files['config.yml'] += 'max-learners: 3\n';
+    expect(plan(w).refusal).toContain('set max-learners: "3"');
+    w.folder.m2['config.yml'] += 'max-learners: "3"\n';
+    expect(restartsOf(plan(w))).toEqual(['m2: restart']);
+  });
+
+  it('knows what the renewal timer has copied', () => {
+    const w = world();
+    w.machines.m2.files['member.crt'] = 'renewed';
+    w.folder.m2['member.crt'] = 'renewed again';
+    expect(plan(w).refusal).toContain('not deployed from this folder');
+    w.renewed.m2 = hashOf(`${pemOf(ca)}renewed`);
+    expect(plan(w).lines).toEqual(['m2: copy member.crt']);
+  });
+
+  it('adopts a cluster that was copied by hand before it changes the folder', () => {
+    const w = changeSetting(world());
+    w.each((machine, _, i) => {
+      machine.record = undefined;
+      w.stored[`m${i}`] = configOf(i);
+    });
+    expect(plan(w).lines.slice(2, 5)).toEqual([
+      'm3: record its present files',
+      expect.stringContaining('in the folder'),
+      'm2: copy config.yml',
+    ]);
+  });
+});
+
+describe('dangerous settings', () => {
+  it.each([
+    'force-new-cluster: true',
+    'name: m9',
+    'data-dir: other',
+    'wal-dir: /wal',
+    'initial-advertise-peer-urls: https://a:1',
+  ])('copies %s only with --files-only, to a stopped member', (line) => {
+    const w = world();
+    w.folder.m3['config.yml'] += `${line}\n`;
+    expect(plan(w, { overwrites: true, allowsDowntime: true }).refusal).toContain('--files-only m3');
+    expect(plan(w, { filesOnly: ['m3'] }).refusal).toContain('systemctl stop');
+    expect(plan(stop(w), { filesOnly: ['m3'] }).lines).toEqual(['m3: copy config.yml']);
+  });
+
+  it('starts nothing while a machine, or the file of an unreachable one, has force-new-cluster', () => {
+    const w = changeSetting(world(5));
+    w.machines.m1.files['config.yml'] += 'force-new-cluster: true\n';
+    expect(plan(w, { overwrites: true }).refusal).toContain('force-new-cluster');
+    w.folder.m1['config.yml'] += 'force-new-cluster: true\n';
+    delete w.machines.m1;
+    expect(plan(w).refusal).toContain('force-new-cluster');
+  });
+
+  it('never keeps such a file for a rollback, and needs no restart to remove the line', () => {
+    const w = world();
+    w.machines.m1.files['config.yml'] = w.machines.m1.record.files['config.yml'] += 'force-new-cluster: true\n';
+    expect(plan(w, { filesOnly: ['m1'] }).steps[0].pending).toBeUndefined();
+    expect(plan(changeSetting(w), { filesOnly: ['m1'] }).steps[0].pending).toEqual({ previousConfig: undefined });
+  });
+});
+
+describe('restarts', () => {
+  it('upgrade one member after the other, after a snapshot, and the leader last', () => {
+    const w = world();
+    for (const machine of Object.values(w.machines)) machine.package = NEWER;
+    expect(plan(w).lines).toEqual([
+      expect.stringContaining('save a snapshot'),
+      ...['m2', 'm3', 'm1'].flatMap((name) => [`${name}: install kontiki 2`, `${name}: restart`]),
+      ...['backup: install kontiki 2', 'backup: start, and verify'],
+    ]);
+  });
+
+  it('are not needed for new certificates or an added CA, but for a removed one', () => {
+    const w = world();
+    Object.assign(w.folder.m2, { 'member.crt': 'new', 'member.key': 'new', 'ca.crt': pemOf([...ca, ...otherCa]) });
+    expect(restartsOf(plan(w))).toEqual([]);
+    w.folder.m2['ca.crt'] = pemOf(otherCa);
+    expect(restartsOf(plan(w))).toEqual(['m2: restart']);
+  });
+
+  it.each([1, 2])('of %i members need --allow-downtime', (size) => {
+    expect(plan(changeSetting(world(size))).refusal).toContain('--allow-downtime');
+    expect(restartsOf(plan(changeSetting(world(size)), { allowsDowntime: true }))).toHaveLength(size);
+  });
+
+  it('are resumed, beginning with a member that has failed, unless the operator has made them', () => {
+    const w = world();
+    w.machines.m2.record.pending = {};
+    w.machines.m3.record.pending = { invocation: 'p0' };
+    expect(restartsOf(plan(w))).toEqual(['m2: restart']);
+    w.machines.m3.isReady = false;
+    expect(restartsOf(plan(w))).toEqual(['m3: restart', 'm2: restart']);
+  });
+
+  it('continue beside an unreachable machine, which is left', () => {
+    const w = changeSetting(world(5));
+    delete w.machines.m4;
+    expect(restartsOf(plan(w))).toHaveLength(4);
+    expect(plan(w).left).toEqual([expect.stringContaining('10.0.0.4 is unreachable')]);
+  });
+});
+
+describe('the backup', () => {
+  it('gets new endpoints, and stays stopped until it is named', () => {
+    const w = world();
+    w.folder.backup[BACKUP_VARIABLES] = 'other endpoints';
+    expect(plan(w).lines).toEqual(['backup: copy kontiki-backup', 'backup: start, and verify']);
+    Object.assign(w.machines.backup, STOPPED);
+    expect(plan(w).lines).toEqual(['backup: copy kontiki-backup']);
+    expect(plan(w, { start: ['backup'] }).lines).toHaveLength(2);
+  });
+
+  it("causes a warning on a member's disk, and restarts with that machine's package", () => {
+    const w = world();
+    w.backupMachine = '10.0.0.2';
+    expect(plan(w).warnings).toEqual([expect.stringContaining('shares the disk of m2')]);
+    w.machines.backup.device = '2';
+    w.machines.m2.package = w.machines.backup.package = NEWER;
+    expect(plan(w)).toMatchObject({
+      warnings: [],
+      lines: [expect.any(String), 'm2: install kontiki 2', 'm2: restart', 'backup: start, and verify'],
+    });
+  });
+});
+
+it('keeps a quorum, starts only what may start, and leaves nothing unreported, in any state', () => {
+  const member = fc.record({
+    state: fc.constantFrom('ready', 'ready', 'ready', 'ready', 'unready', 'stopped', 'unreachable', 'wiped', 'added'),
+    change: fc.constantFrom('none', 'setting', 'package', 'pending'),
+    isLearner: fc.constantFrom(false, false, false, true),
+    isNamed: fc.boolean(),
+  });
+  const property = fc.property(
+    fc.array(member, { minLength: 1, maxLength: 7 }),
+    fc.boolean(),
+    (members, isFilesOnly) => {
+      const w = world(members.length);
+      const model = Object.fromEntries(
+        members.map((each, i) => [`m${i + 1}`, { ...each, isLearner: each.isLearner || each.state === 'added' }]),
+      );
+      for (const [i, [name, { state, change, isLearner }]] of Object.entries(model).entries()) {
+        const machine = w.machines[name];
+        Object.assign(w.cluster.members[i], { isLearner, hasStarted: state !== 'added' });
+        if (change === 'setting') w.folder[name]['config.yml'] += 'max-learners: 2\n';
+        if (change === 'package') machine.package = NEWER;
+        if (change === 'pending') machine.record.pending = {};
+        Object.assign(machine, { unready: { isReady: false }, stopped: STOPPED, wiped: BLANK, added: BLANK }[state]);
+        if (state === 'unreachable') delete w.machines[name];
+      }
+      const voters = Object.values(model).filter(({ isLearner }) => !isLearner);
+      const hasQuorum = (without) =>
+        voters.filter((each) => each !== without && each.state === 'ready').length > voters.length / 2;
+      fc.pre(hasQuorum());
+      const named = Object.keys(model).filter((name) => model[name].isNamed);
+      const { steps, refusals, left } = plan(w, isFilesOnly ? { filesOnly: named } : { start: named });
+      if (refusals.length > 0 || isFilesOnly) {
+        const isAllowed = ({ kind, service }) =>
+          refusals.length === 0 && /copy|install/.test(kind) && named.includes(service.name);
+        expect(steps.filter((step) => !isAllowed(step))).toEqual([]);
+        return;
+      }
+      for (const step of steps) {
+        for (const { name } of step.kind === 'start' ? step.services : []) {
+          expect(model[name].state === 'added' || (model[name].state === 'stopped' && model[name].isNamed)).toBe(true);
+          Object.assign(model[name], { state: 'ready', change: 'none' });
+        }
+        if (step.kind !== 'restart') continue;
+        const restarted = model[step.service.name];
+        expect(['ready', 'unready']).toContain(restarted.state);
+        expect(hasQuorum(restarted)).toBe(true);
+        Object.assign(restarted, { state: 'ready', change: 'none' });
+      }
+      const unfinished = Object.keys(model).filter(
+        (name) => model[name].state !== 'ready' || model[name].change !== 'none',
+      );
+      expect(left.map((line) => line.split(' ')[0]).sort()).toEqual(unfinished);
+    },
+  );
+  fc.assert(property, { numRuns: 200 });
+});

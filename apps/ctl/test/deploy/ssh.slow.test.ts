@@ -1,0 +1,67 @@
+import { spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { connect, createServer } from 'node:net';
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { RemoteShell, UnreachableError } from '../../src/deploy/ssh.js';
+import { Workbench } from '../certificates/workbench.js';
+
+const canUnshare = spawnSync('unshare', ['--map-root-user', '--mount', 'true']).status === 0;
+/** A machine whose user is not root, has the password `secret`, and greets at each login. */
+const PROGRAMS = {
+  ssh: `printf '%s\\n' "$@" >> "$(dirname "$0")/arguments"
+    [[ $* != *down* ]] || { echo 'Host key verification failed.' >&2; exit 255; }
+    printf 'Welcome\\nto this machine'
+    exec unshare --map-root-user --mount sh -c 'mount --bind "$1" /run && exec sh -c "$2"' sh "$(dirname "$0")" "\${!#}"`,
+  id: 'echo 1000',
+  sudo: `for try in 1 2 3; do
+      printf %s "$3" >&2
+      read -r password || break
+      [ "$password" != secret ] || exec "\${@:4}"
+    done
+    echo 'sudo: incorrect password' >&2; exit 1`,
+};
+
+describe.skipIf(!canUnshare)('a remote shell', () => {
+  let bench;
+  const open = (passwords, machine = 'm1') =>
+    RemoteShell.open(machine, {
+      user: '',
+      controlPath: bench.at('100%'),
+      askPassword: async () => passwords.shift() ?? '',
+    });
+  beforeEach(() => {
+    bench = new Workbench();
+    for (const [name, text] of Object.entries(PROGRAMS)) bench.write(name, `#!/bin/bash\n${text}\n`);
+    spawnSync('chmod', ['+x', ...Object.keys(PROGRAMS)], { cwd: bench.path });
+    vi.stubEnv('PATH', `${bench.path}:${process.env.PATH}`);
+  });
+  afterEach(() => {
+    vi.unstubAllEnvs();
+    bench[Symbol.dispose]();
+  });
+
+  it('asks for the password of sudo until it is right, and passes bytes and errors unchanged', async () => {
+    await using shell = await open(['wrong', 'secret']);
+    const bytes = Buffer.from(Array.from({ length: 300_000 }, (_, i) => i % 256));
+    const [echoed, text] = await Promise.all([shell.run('cat', bytes), shell.run('echo "数据"')]);
+    expect([echoed.equals(bytes), text.toString()]).toEqual([true, '数据\n']);
+    await expect(shell.run('echo broken >&2; false; echo continued >&2')).rejects.toThrow(/^broken$/);
+    expect(bench.read('arguments')).not.toMatch(/HostKey|KnownHosts|secret/i);
+  });
+
+  it('tells a refusal of sudo from a machine that ssh cannot use', async () => {
+    await expect(open(['wrong'])).rejects.toThrow(/cannot become root on m1: sudo: incorrect password/);
+    await expect(open([], 'down')).rejects.toEqual(new UnreachableError('Host key verification failed.'));
+  });
+
+  it('relays a connection until the server closes it', async () => {
+    await using shell = await open(['secret']);
+    const server = createServer((socket) => socket.once('data', (data) => socket.end(`${data} back`)));
+    const relay = createServer((socket) => shell.relay(socket, '127.0.0.1', server.address().port));
+    for (const each of [server, relay]) await once(each.listen(0, '127.0.0.1').unref(), 'listening');
+    const client = connect(relay.address().port, '127.0.0.1');
+    client.write('there and');
+    expect(Buffer.concat(await client.toArray()).toString()).toBe('there and back');
+    for (const each of [server, relay]) each.close();
+  });
+});
