@@ -6,7 +6,7 @@ import { BACKUP_VARIABLES, configOf } from '../../src/deploy/model.js';
 import { readWanted } from '../../src/deploy/wanted.js';
 import { Workbench } from '../certificates/workbench.js';
 
-let bench;
+let bench: Workbench;
 beforeEach(() => {
   bench = new Workbench();
 });

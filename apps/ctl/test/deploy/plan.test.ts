@@ -1,12 +1,13 @@
 import fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { Authority } from '../../src/certificates/authority.js';
-import { pemOf } from '../../src/certificates/chain.js';
+import { type Chain, pemOf } from '../../src/certificates/chain.js';
 import { describeStep } from '../../src/deploy/describe.js';
 import { BACKUP_HOME, BACKUP_VARIABLES, hashOf } from '../../src/deploy/model.js';
 import { planDeployment } from '../../src/deploy/plan.js';
 
-let ca, otherCa;
+let ca: Chain;
+let otherCa: Chain;
 beforeAll(async () => {
   const create = async () => (await Authority.create({ renewal: '', warn() {} })).chain;
   [ca, otherCa] = [await create(), await create()];

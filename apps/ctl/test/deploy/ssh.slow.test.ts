@@ -22,7 +22,7 @@ const PROGRAMS = {
 };
 
 describe.skipIf(!canUnshare)('a remote shell', () => {
-  let bench;
+  let bench: Workbench;
   const open = (passwords, machine = 'm1') =>
     RemoteShell.open(machine, {
       user: '',

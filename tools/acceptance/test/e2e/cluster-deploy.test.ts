@@ -28,7 +28,7 @@ const WRITER = `rm -f stop; : > written
 writer=$!`;
 
 describe.skipIf(!canCreateMachines())('cluster deploy', () => {
-  let rig;
+  let rig: DeployedMachines;
   const setQuota = (bytes) =>
     `sed -i 's/^#\\? \\?quota-backend-bytes:.*/quota-backend-bytes: ${bytes}/' ${DIR}/settings.yml`;
   const configOn = (i) => readFileSync(rig.on(`10.0.0.${i}`, `var/lib/kontiki/m${i}/config.yml`), 'utf8');
