@@ -23,14 +23,19 @@ export function refusalsOf(situation: Situation): readonly string[] {
   return ofMachines.length > 0 || reason === undefined ? ofMachines : [reason];
 }
 
-const otherCluster: Rule = ({ service, facts, config, isRunning }, { wanted, options, cluster, members }) => {
+const otherCluster: Rule = (
+  { service, facts, config, isRunning },
+  { wanted, options, cluster, members, isFounded },
+) => {
   const { data, record, configFile, dataDirectories, texts } = facts;
   const remedy = 'Check the address. If that data is not needed, stop kontikid there and move the data away';
   if (isRunning && posix.resolve(MEMBER_HOME, configFile) !== configPathOf(service)) {
     return `runs a member that does not use ${configPathOf(service)}. ${remedy}`;
   }
   if (data === undefined) {
-    return dataDirectories.length > 0 ? `has other data in ${dataDirectories.join(', ')}. ${remedy}` : undefined;
+    // The guides set a member's old data aside under such a name.
+    const others = dataDirectories.filter((path) => !(isFounded && path.startsWith(`${service.directory}.`)));
+    return others.length > 0 ? `has other data in ${others.join(', ')}. ${remedy}` : undefined;
   }
   const ids = new Set(members.flatMap((each) => each.facts.data?.clusterId ?? []));
   if (data.clusterId !== undefined && data.clusterId !== cluster?.id && (cluster !== undefined || ids.size > 1)) {

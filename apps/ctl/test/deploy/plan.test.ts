@@ -158,7 +158,7 @@ describe('founding', () => {
 
   it('starts a member without data only if the cluster waits for it', () => {
     const w = world();
-    Object.assign(w.machines.m3, BLANK);
+    Object.assign(w.machines.m3, BLANK, { dataDirectories: ['/var/lib/kontiki/m3.damaged'] });
     expect(plan(w, { start: ['m3'] }).refusal).toContain('lose-a-member.md');
     Object.assign(w.cluster.members[2], { hasStarted: false, isLearner: true });
     expect(plan(w).lines.at(-1)).toBe('start m3');
