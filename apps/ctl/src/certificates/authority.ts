@@ -1,14 +1,12 @@
 import { createPrivateKey, generateKeyPairSync, type KeyObject, randomBytes, type X509Certificate } from 'node:crypto';
 import { type Purpose, privateKeyOf, readCertificates, readFields, readPemFile } from '@kontiki/daemon/tls';
 import { type Chain, endOf, isSelfSigned, pathOf, pemOf, timeText, titleOf } from './chain.js';
+import { DEFAULT_VALID_MS, UNTIL_CA_EXPIRES } from './default-lifetimes.js';
 import { ASK_ISSUER, diagnose, type Remedies } from './diagnose.js';
 import { isExposed } from './file-access.js';
 import { type Scope, type Signer, type Subject, signAgain, signAuthority, signLeaf } from './signing.js';
 
 export const AUTHORITY_VALID_MS: number = 3650 * 86_400_000;
-export const DEFAULT_VALID_MS: number = 365 * 86_400_000;
-/** The lifetime of a certificate that lasts as long as its CA. */
-export const UNTIL_CA_EXPIRES: number = Number.POSITIVE_INFINITY;
 
 /** A certificate with its chain and its private key, both PEM. */
 export interface Identity {

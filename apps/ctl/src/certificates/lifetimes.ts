@@ -3,10 +3,11 @@
  */
 import type { X509Certificate } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { type Authority, DEFAULT_VALID_MS, UNTIL_CA_EXPIRES } from './authority.js';
+import type { Authority } from './authority.js';
 import { BROWSER_FILE } from './browser-files.js';
 import { endOf, timeText } from './chain.js';
 import { ADMIN, type ClusterFolder } from './cluster-folder.js';
+import { DEFAULT_VALID_MS, UNTIL_CA_EXPIRES } from './default-lifetimes.js';
 import { issuedForMs } from './renewal-time.js';
 
 /** The default lifetime of the certificate of an application or a member. It may be {@link UNTIL_CA_EXPIRES}. */

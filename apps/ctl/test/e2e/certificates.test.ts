@@ -635,7 +635,9 @@ print(web.build_opener(web.ProxyHandler({}), web.HTTPSHandler(context=context)).
     await killEverywhere(`cluster add m2=127.0.0.1:${ports[2]}:${ports[3]}`);
     expect(bench.read('c/alice/env')).toContain(`:${ports[2]}`);
     expect(bench.read('c/m2/ca.crt')).toBe(bench.read('c/m1/ca.crt'));
-    const [leaf, ca] = ['member.crt', 'ca.crt'].map((name) => new X509Certificate(bench.read(`c/m2/${name}`)).validTo);
+    const { signer } = JSON.parse(bench.read('c/cluster.json')) as State;
+    const files = ['c/m2/member.crt', `c/ca/${signer}/ca.crt`];
+    const [leaf, ca] = files.map((file) => new X509Certificate(bench.read(file)).validTo);
     expect(leaf).toBe(ca);
     await changesNothing('cert replace-ca finish --clients-updated', 'start it, or remove it');
   });

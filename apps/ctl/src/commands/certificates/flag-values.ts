@@ -1,6 +1,6 @@
 import { parseLongDuration } from '@kontiki/daemon/flags';
 import type { Purpose } from '@kontiki/daemon/tls';
-import { DEFAULT_VALID_MS } from '../../certificates/authority.js';
+import { DEFAULT_VALID_MS } from '../../certificates/default-lifetimes.js';
 import type { Flags } from '../../command-line/flag.js';
 import { badArguments } from '../../exit.js';
 
