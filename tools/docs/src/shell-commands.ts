@@ -22,7 +22,7 @@ const UNQUOTED_RULES: readonly Rule[] = [
   [/(?:\s--[\w-]+=|:\/\/)[^\s$]*[*?[]|\s[\w.=-]+\[\w*\]/, 'zsh rejects a pattern that matches no file; quote it'],
   [/\s=[=\w]/, 'zsh expands a word that begins with "="; quote it'],
   [/(?<![^\s;(])(?:path|status)=|\bfor (?:path|status) /, 'zsh reserves this variable; rename it'],
-  [/; do sleep [\d.]+; done(?<!while kill -0 .*)/, 'this loop may never end; use the function `retry`'],
+  [/; do sleep [\d.]+; done(?<!while kill -0 .*)/, 'this loop may never end; count the attempts with `for`'],
 ];
 /** For text outside of single quotes. */
 const EXPANSION_RULES: readonly Rule[] = [
