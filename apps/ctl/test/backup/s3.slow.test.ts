@@ -217,3 +217,24 @@ describe('a proxy', () => {
     await expect(listAll(await open(`http://s3.test:${mock.port}`))).rejects.toThrow(/^HTTP_PROXY must be a URL[^@]+$/);
   });
 });
+
+it.each([
+  ['eu-north-1', 'eu-north-1'],
+  [undefined, 'sa-east-1'],
+])('with the metadata service and AWS_DEFAULT_REGION=%s, the region is %s', async (variable, region) => {
+  // This server of the test is both the metadata service and the store.
+  const signatures: string[] = [];
+  const server = createServer(({ url, headers }, response) => {
+    if (url!.startsWith('/latest/')) return response.end('sa-east-1');
+    signatures.push(headers.authorization!);
+    return response.end('<ListBucketResult></ListBucketResult>');
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => server.close().closeAllConnections());
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  vi.stubEnv('AWS_EC2_METADATA_SERVICE_ENDPOINT', url);
+  vi.stubEnv('AWS_EC2_METADATA_DISABLED', undefined);
+  vi.stubEnv('AWS_DEFAULT_REGION', variable);
+  await listAll(await open(url, { usesMetadataService: true }));
+  expect(signatures).toEqual([expect.stringContaining(`/${region}/s3/`)]);
+});

@@ -101,7 +101,9 @@ async function configOf(settings: S3Settings, profile: Profile): Promise<S3Clien
   if (!['auto', 'path', 'virtual'].includes(style)) {
     throw new BackupError('REFUSED', `the addressing style of S3 must be auto, path or virtual, not ${style}`);
   }
-  const hasRegion = settings.usesMetadataService || env['AWS_REGION'] || profile['region'];
+  // The library does not know AWS_DEFAULT_REGION, and asks the metadata service if it finds no region.
+  const hasRegion =
+    env['AWS_REGION'] || profile['region'] || (settings.usesMetadataService && !env['AWS_DEFAULT_REGION']);
   return {
     // Other services than Amazon's seldom have a name for each bucket, or care about the region.
     ...(url ? { endpoint: url } : { followRegionRedirects: true }),
