@@ -195,6 +195,7 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       'commands/backup/into-cluster.ts',
       'commands/backup/prune.ts',
       'commands/backup/run.ts',
+      'commands/backup/verify.ts',
       'commands/storage/open.ts',
       'commands/storage/snapshot-object.ts',
       'commands/cluster/buffer-collector.ts',

@@ -1,4 +1,5 @@
 import type { Diagnosis } from '@kontiki/diagnosis';
+import { ageText } from './age-text.js';
 
 type Warning = Diagnosis['warnings'][number];
 
@@ -47,10 +48,4 @@ function warningLines({ message, fields, count, ageMs, state }: Warning, names: 
     `  - ${state === 'current' ? 'UNRESOLVED: ' : ''}${message} (${when})`,
     ...(details.length === 0 ? [] : [`      ${details.join('; ')}`]),
   ];
-}
-
-function ageText(ms: number): string {
-  const seconds = Math.round(ms / 1000);
-  if (seconds < 120) return `${seconds} s`;
-  return seconds < 7200 ? `${Math.round(seconds / 60)} min` : `${Math.round(seconds / 3600)} h`;
 }

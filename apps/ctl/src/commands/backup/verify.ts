@@ -3,12 +3,18 @@ import { describeRanges, hasSeveralChains } from '../../backup/restorable.js';
 import { verifyBackup } from '../../backup/verify.js';
 import type { Run } from '../../command-line/command.js';
 import { Exit, ExitCode } from '../../exit.js';
+import { ageText } from '../../printers/age-text.js';
 import { openProgress } from '../../progress.js';
 import { openBackup } from '../storage/open.js';
 import { withReasons } from './exit-with.js';
 
+/** The limit of the alert `KontikiBackupOld`. A running backup adds a point every minute, even if nothing changes. */
+const MAX_AGE_MS = 30 * 60_000;
+
 export const verify: Run = withReasons(async ({ flags, host }) => {
   const location = flags.text('from');
+  // Reading a large backup takes long, and must not make it look old.
+  const startMs = Date.now();
   const backup = await openBackup(flags);
   const bar = await openProgress(host, 'verify');
   const { catalog, lost, ranges } = await verifyBackup({ ...backup, onProgress: bar.update }).finally(() =>
@@ -16,11 +22,20 @@ export const verify: Run = withReasons(async ({ flags, host }) => {
   );
   for (const each of findBreaks(catalog)) host.stderr.write(`${describeBreak(each)}\n`);
   const namesChains = hasSeveralChains(catalog.records);
+  const ageMs = Math.max(0, startMs - ranges.reduce((newest, { lastTimeMs }) => Math.max(newest, lastTimeMs), 0));
   const restorable =
-    ranges.length === 0 ? 'nothing can be restored' : `can restore ${describeRanges(ranges, namesChains)}`;
+    ranges.length === 0
+      ? 'nothing can be restored'
+      : `can restore ${describeRanges(ranges, namesChains)}; the newest point is ${ageText(ageMs)} old`;
   if (catalog.damage.size === 0 && ranges.length > 0) {
     if (backup.decryptor === undefined && catalog.records.some(({ file }) => file.recipients.length > 0)) {
       host.stderr.write('Encrypted files have their checksums. With --identity-file they are decrypted too\n');
+    }
+    if (ageMs > MAX_AGE_MS) {
+      host.stderr.write(
+        `Warning: nothing has been backed up for ${ageText(ageMs)}. If \`backup run\` should have run since then, ` +
+          'read its log, and check the free space of its storage\n',
+      );
     }
     return host.stdout.write(`${location} is sound: ${restorable}\n`);
   }
