@@ -63,14 +63,11 @@ export class AlertRig {
     const env = { NODE_OPTIONS: `--import=${new URL('slow-wal.mjs', import.meta.url)}` };
     const cluster = await Cluster.start({ size, kind: 'kontiki', env: () => env, readyMs: PATIENCE.timeout });
     const backupAddress = `127.0.0.1:${await freePorts(1)}`;
-    const backupJob = { job_name: 'backup', static_configs: [{ targets: [backupAddress] }] };
     const prometheus = await Prometheus.startWith(program, {
-      'prometheus.yml': `${read('ops/prometheus.yml')}  - ${JSON.stringify(backupJob)}\n`
-        .replace('5s', '1s')
-        .replace('5s', '500ms')
-        .replace('[rules.yml]', '[rules.yml, backup-rules.yml]'),
+      'prometheus.yml': read('ops/prometheus.yml').replace('5s', '1s').replace('5s', '500ms'),
       'rules.yml': withoutWaiting('ops/rules.yml').replaceAll('[5m]', '[10s]'),
       'backup-rules.yml': withoutWaiting('ops/backup-rules.yml').replace('[30m]', '[5s]').replace('> 1800', '> 5'),
+      'backups.yml': targetsFile([backupAddress]),
       'members.yml': targetsFile(cluster.members.map(({ endpoint }) => endpoint)),
     });
     return new AlertRig(cluster, prometheus, backupAddress);

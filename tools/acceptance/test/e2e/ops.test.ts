@@ -29,6 +29,13 @@ it.skipIf(promtool === undefined)('the alerts for backups fire when the newest p
   expect(output).toContain('SUCCESS');
 });
 
+it.skipIf(promtool === undefined)('the configuration of Prometheus has the rules and the job of the backup', () => {
+  const output = execFileSync(promtool!, ['check', 'config', 'prometheus.yml'], { cwd: ops, encoding: 'utf8' });
+  expect(output).toMatch(/Checking backup-rules.yml\s+SUCCESS/);
+  // The guide appends the members' TLS settings to the last job.
+  expect(read('prometheus.yml').match(/(?<=job_name: ).*/g)).toEqual(['kontiki-backup', 'kontiki']);
+});
+
 describe.skipIf(prometheusProgram === undefined)('with a cluster that works', () => {
   let servers: readonly ServerProcess[] = [];
   let prometheus: Prometheus;
