@@ -47,3 +47,14 @@ it('an initial root password that the file lacks stops the start', () => {
   expect(start('name: a')).toMatchObject({ kind: 'fail', message: expect.stringContaining('has no effect') });
   expect(start('initial-root-password-file: /secret')).toMatchObject({ kind: 'run' });
 });
+
+it("the data directory that the systemd unit sets is not reported as ignored, but an operator's is", () => {
+  const ignoredWith = (env: Environment): unknown => {
+    const unit = { STATE_DIRECTORY: '/var/lib/kontiki', ETCD_DATA_DIR: '/var/lib/kontiki', ETCD_CONFIG_FILE: 'c.yml' };
+    const outcome = parseCommandLine([], { ...unit, ...env }, () => 'data-dir: m1.data');
+    return outcome.kind === 'run' ? outcome.warnings.flatMap(({ fields }) => fields['ignored'] ?? []) : outcome;
+  };
+  expect(ignoredWith({})).toEqual([]);
+  expect(ignoredWith({ ETCD_NAME: 'm1' })).toEqual(['ETCD_NAME']);
+  expect(ignoredWith({ ETCD_DATA_DIR: '/data' })).toEqual(['ETCD_DATA_DIR']);
+});

@@ -100,7 +100,10 @@ function fromFile(
   if ('problem' in file) return fail(file.problem);
   const ignored = [
     ...[...typed.keys()].filter((name) => name !== 'config-file').map((name) => `--${name}`),
-    ...Object.keys(env).filter((name) => /^(ETCD|KONTIKI)_(?!CONFIG_FILE$)/.test(name) && env[name] !== ''),
+    ...Object.keys(env)
+      .filter((name) => /^(ETCD|KONTIKI)_(?!CONFIG_FILE$)/.test(name) && env[name] !== '')
+      // The shipped systemd unit sets this default, so the operator has nothing to correct.
+      .filter((name) => name !== 'ETCD_DATA_DIR' || env[name] !== env['STATE_DIRECTORY']),
   ];
   if (ignored.length > 0) {
     warnings.push({
