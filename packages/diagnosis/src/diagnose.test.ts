@@ -230,6 +230,12 @@ it('changes peer URLs to https only while all members run', () => {
   expect(stepsWith(down)).not.toMatch(/member update|Restart/);
 });
 
+it('does not store a peer URL again that another finding corrects', () => {
+  const c: Change = { peer: 'refused', configuredPeerUrls: 'http://new:2380' };
+  const commands = unconditionalCommands({ all: configured({ peerExposure: 'plaintext' }), c });
+  expect(commands.match(/member update c .*/g)).toEqual(['member update c --peer-urls=http://new:2380']);
+});
+
 it('says whose settings it could not check', () => {
   const { unchecked } = diagnoseWith({ a: configured({}), b: reporting({}) });
   expect(unchecked.join('\n')).toMatch(/Unsafe settings.* of c: .*etcd.*\nUnsafe settings.* of b: .*root/);

@@ -15,3 +15,4 @@ export type {
 } from './facts.js';
 export type { Diagnosis, Finding } from './finding.js';
 export { type Alarm, assessHealth, type Expiry, expiryStateOf, parseAlarm } from './health.js';
+export { isStandingAdvice } from './rules/checklist.js';

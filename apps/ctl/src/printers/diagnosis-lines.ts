@@ -1,10 +1,10 @@
-import { type Diagnosis, type Finding, UNFINISHED_REPLACEMENT } from '@kontiki/diagnosis';
+import { type Diagnosis, type Finding, isStandingAdvice, UNFINISHED_REPLACEMENT } from '@kontiki/diagnosis';
 import { forCell } from '../text.js';
 import { memberReportLines } from './member-report-lines.js';
 
 /** The report of `doctor` for people. */
 export function diagnosisLines(diagnosis: Diagnosis): readonly string[] {
-  const { members, findings, unchecked, warnings, settingDifferences } = diagnosis;
+  const { members, findings, unchecked, settingDifferences } = diagnosis;
   const rows = [
     ['MEMBER', 'ID', 'STATE', 'ENDPOINT', 'VERSION'],
     ...members.map(({ name, id, state, endpoint, version }) =>
@@ -18,20 +18,38 @@ export function diagnosisLines(diagnosis: Diagnosis): readonly string[] {
       .join('  ')
       .trimEnd(),
   );
-  const count = findings.filter(({ severity }) => severity !== 'advice').length;
-  const good = unchecked.length === 0 ? 'No problems found.' : 'No problems found in what could be checked.';
-  const verdict = findings.some(({ rule }) => rule === 'ca-replacement') ? UNFINISHED_REPLACEMENT : good;
-  const isUnresolved = warnings.some(({ state }) => state === 'current');
-  const closing = isUnresolved ? 'Members warn of a problem: see the lines marked UNRESOLVED.' : verdict;
+  const advice = findings.filter(isStandingAdvice).flatMap(adviceLines);
   return [
     ...(members.length === 0 ? [] : [...table, '']),
-    ...findings.flatMap(findingLines),
+    ...findings.filter((finding) => !isStandingAdvice(finding)).flatMap(findingLines),
     ...memberReportLines(diagnosis),
+    ...(advice.length === 0 ? [] : ['Advice for production:', ...advice, '']),
     ...(unchecked.length === 0 ? [] : ['Not checked:', ...unchecked.map((text) => `  - ${text}`), '']),
     'Backups are not checked: `kontikictl backup verify --from LOCATION` shows up to when one can restore.',
     ...(settingDifferences.length === 0 ? [] : ['Some settings differ between members: see the list above.']),
-    count === 0 ? closing : `${count} ${count === 1 ? 'problem needs' : 'problems need'} action.`,
+    closingLine(diagnosis),
   ].map(forCell);
+}
+
+/** Counts faults and unsafe settings apart. Both cause the exit code 1. */
+function closingLine({ findings, unchecked, warnings }: Diagnosis): string {
+  const urgent = findings.filter(({ severity }) => severity !== 'advice');
+  const unsafe = urgent.filter(isStandingAdvice).length;
+  const faults = urgent.length - unsafe;
+  const settings = `${unsafe} ${unsafe === 1 ? 'setting is' : 'settings are'}`;
+  const advice = unsafe === 0 ? '' : ` ${settings} unsafe for production: see the advice above.`;
+  if (faults > 0) return `${faults} ${faults === 1 ? 'fault needs' : 'faults need'} action.${advice}`;
+  if (warnings.some(({ state }) => state === 'current'))
+    return `Members warn of a problem: see the lines marked UNRESOLVED.${advice}`;
+  if (findings.some(({ rule }) => rule === 'ca-replacement')) return `${UNFINISHED_REPLACEMENT}${advice}`;
+  const scope = unchecked.length === 0 ? '' : ' in what could be checked';
+  return `No ${unsafe === 0 ? 'problems' : 'faults'} found${scope}.${advice}`;
+}
+
+/** One line for each item. The steps are on the linked page, and in the JSON output. */
+function adviceLines({ rule, summary, evidence, guide }: Finding): readonly string[] {
+  const items = rule === 'production-checklist' ? evidence : [`${summary} (${evidence.join(' ').replace(/\.$/, '')}).`];
+  return items.map((text) => `  - ${text} See ${guide} [${rule}]`);
 }
 
 function findingLines({ rule, severity, summary, evidence, remedy, guide }: Finding): readonly string[] {

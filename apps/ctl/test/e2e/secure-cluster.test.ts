@@ -1,5 +1,6 @@
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import type { Diagnosis } from '@kontiki/diagnosis';
@@ -36,7 +37,11 @@ function commandAdvisedFor(rule: string, flags: string): Promise<string> {
 }
 
 function startMember(): void {
-  member = spawn(process.execPath, [findKontiki()!, '--config-file', 'm1/config.yml'], {
+  member = spawnMember('m1');
+}
+
+function spawnMember(name: string): ChildProcess {
+  return spawn(process.execPath, [findKontiki()!, '--config-file', `${name}/config.yml`], {
     cwd: bench.at('c'),
     stdio: 'ignore',
   });
@@ -184,4 +189,28 @@ it("doctor's remedy for a shared setting works through settings.yml", async () =
   const [, setting] = /"(.*?)".*settings.yml instead, run `kontikictl cluster configure`/.exec(text ?? '') ?? [];
   await configure(setting ?? expect.unreachable(text));
   expect(await advice()).toBeUndefined();
+});
+
+it("doctor's remedy for a member that has lost its data works with cluster add", async () => {
+  const address = `127.0.0.1:${ports[2]}:${ports[3]}`;
+  const joinAndStop = async (): Promise<void> => {
+    const learner = spawnMember('m3');
+    onTestFinished(() => void learner.kill('SIGKILL'));
+    await expect.poll(async () => (await asAdmin(`member list ${PATIENCE}`)).stdout).toContain('started, m3');
+    if (learner.kill('SIGKILL')) await once(learner, 'exit');
+  };
+  expect(await withFolder(`cluster add m3=${address}`)).toMatchObject({ code: 0 });
+  await joinAndStop();
+  const remedy = await vi.waitFor(async () => {
+    const { findings } = JSON.parse((await asAdmin('doctor -w json')).stdout) as Diagnosis;
+    return findings.find(({ rule }) => rule === 'member-down')!.remedy;
+  }, 90_000);
+  const removal = remedy.find(({ invocation }) => invocation?.argv.includes('remove'))!.invocation!;
+  const texts = remedy.map(({ text }) => text).join('\n');
+  const [, add] = /move its subfolder away, and run `kontikictl (.*?)`/.exec(texts) ?? expect.unreachable(texts);
+
+  for (const name of ['m3.data', 'm3']) renameSync(bench.at(`c/${name}`), bench.at(name));
+  expect(await asAdmin(`${removal.argv.slice(1).join(' ')} ${PATIENCE}`)).toMatchObject({ code: 0 });
+  expect(await withFolder(add!.replace('NAME=ADDRESS', `m3=${address}`))).toMatchObject({ code: 0 });
+  await joinAndStop();
 });

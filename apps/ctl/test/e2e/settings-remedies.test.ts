@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';
 import type { Diagnosis, Finding } from '@kontiki/diagnosis';
 import { Authority, freePorts } from '@kontiki-tools/harness';
-import { expect, it, vi } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { runInProcess } from '../in-process.js';
 import { PATIENCE, RemedyRig } from '../remedy-rig.js';
 
@@ -86,6 +86,18 @@ it.skipIf(!HAS_IPV6).for(['http', 'https'])('the remedy closes open %s peer port
     await rig.ctl(names[0]!, 'put', `key${writes++}`, 'kept');
   };
   await restart(ALL);
+  if (scheme === 'http') {
+    // m3 has moved. The steps for TLS wait until its new address is stored.
+    const [before, after] = [`:${rig.member('m3').peerPort}`, `:${await freePorts(1)}`];
+    const moved = flagsOf.get('m3')!.map((flag) => flag.replace(before, after));
+    flagsOf.set('m3', moved);
+    await rig.member('m3').stop();
+    rig.member('m3').launch(moved);
+    const found = await rig.findings(['peer-url-mismatch', 'open-peer-port']);
+    expect(textOf(found.get('open-peer-port')!)).toMatch(/^Correct the stored peer URLs first.*again$/);
+    await rig.follow(found.get('peer-url-mismatch')!, { conditions: /If its address has changed/ });
+    await expect.poll(async () => (await rig.findings([])).has('peer-url-mismatch'), PATIENCE).toBe(false);
+  }
 
   await rig.follow(await rig.finding('open-peer-port'), {
     actions: [
@@ -120,6 +132,10 @@ it.skipIf(!HAS_IPV6)('the remedies close an open client port', async () => {
   await rig.ctl('m1', 'put', 'config', 'kept');
 
   const findings = await rig.findings(['open-access', 'plaintext-clients']);
+  expect(await runInProcess(['doctor', `--endpoints=${member.clientUrl}`, '--command-timeout=10s'])).toMatchObject({
+    code: 1,
+    stdout: expect.stringMatching(/^ {2}- Values and passwords .* See docs\S+ \[plaintext-clients\]$/m),
+  });
   for (const line of [
     ...['user add root:pw', 'user add app:pw', 'role add app', 'role grant-permission app read config'],
     ...['user grant-role app app', 'auth enable'],
@@ -210,4 +226,27 @@ it('the advice on expiring and invalid certificate files ends its findings witho
   await issue('this-year', -day, 365 * day);
   await expect.poll(() => ctl('doctor', '-w', 'json'), PATIENCE).not.toMatch(/certificate-files|last-year/);
   expect(await ctl('get', 'config')).toBe('config\nkept\n');
+});
+
+it('a login that is throttled is a fault, which ends when the wrong passwords stop', async () => {
+  await using rig = await RemedyRig.create();
+  rig.plan('m1');
+  await rig.start(['m1'], '--bcrypt-cost=4');
+  for (const line of ['user add root:pw', 'auth enable']) await rig.ctl('m1', ...line.split(' '));
+  const { clientUrl } = rig.member('m1');
+  const doctor = () => runInProcess(['doctor', `--endpoints=${clientUrl}`, '--user=root:pw']);
+  let attempts = 0;
+  const neighbour = setInterval(() => {
+    const body = JSON.stringify({ name: 'root', password: `wrong${attempts++}` });
+    // The member may have stopped before it responds.
+    fetch(`${clientUrl}/v3/auth/authenticate`, { method: 'POST', body }).catch(() => undefined);
+  }, 100);
+  onTestFinished(() => clearInterval(neighbour));
+
+  const stdout = expect.stringMatching(/\[login-failed\]\n.*too many requests.*stop the client that sends them/s);
+  await expect.poll(doctor, PATIENCE).toMatchObject({ code: 1, stdout });
+  clearInterval(neighbour);
+  await expect
+    .poll(async () => (await doctor()).stdout, PATIENCE)
+    .toMatch(/^(?!.*login-failed).*production-checklist/s);
 });

@@ -69,7 +69,7 @@ function foreignPeer(cluster: Cluster, { label, peers, server }: Member): Findin
   };
 }
 
-function wrongPeerUrl(cluster: Cluster, member: Member): Finding | undefined {
+export function wrongPeerUrl(cluster: Cluster, member: Member): Finding | undefined {
   const { id, label, peers, peerUrls, server, endpoints } = member;
   const kind = peers[0]?.failure?.kind;
   if (kind === undefined || peers.some(({ failure }) => failure === undefined)) return undefined;

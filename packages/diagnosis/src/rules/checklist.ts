@@ -5,6 +5,7 @@ import { labels } from './text.js';
 import { CLIENT_TLS_STEPS, peerTlsSteps } from './tls-steps.js';
 
 const GUIDE = 'docs/production-checklist.md';
+const TLS_GUIDE = 'docs/reference/doctor.md#enable-tls';
 
 interface Risk extends Pick<Finding, 'rule' | 'summary'> {
   applies(settings: ReportedSettings): boolean;
@@ -40,7 +41,7 @@ const RISKS: readonly Risk[] = [
     summary: 'Values and passwords cross the network unencrypted',
     evidence: 'listens for clients on the network, without TLS',
     remedy: () => CLIENT_TLS_STEPS,
-    guide: 'docs/reference/certificates.md',
+    guide: TLS_GUIDE,
   },
   {
     rule: 'open-peer-port',
@@ -48,9 +49,14 @@ const RISKS: readonly Risk[] = [
     summary: 'Anyone who reaches the peer port can act as a member',
     evidence: 'listens for peers on the network, and requires no certificate',
     remedy: peerTlsSteps,
-    guide: 'docs/reference/certificates.md',
+    guide: TLS_GUIDE,
   },
 ];
+
+/** Whether a finding is about a setting that the operator has chosen, and not about something that has gone wrong. */
+export function isStandingAdvice({ rule }: Finding): boolean {
+  return rule === 'production-checklist' || RISKS.some((risk) => risk.rule === rule);
+}
 
 /** Checks the settings that members report against the production checklist. A trial on loopback gets only advice. */
 export function* checkChecklist(cluster: Cluster): Iterable<Finding> {

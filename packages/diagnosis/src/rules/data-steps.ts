@@ -92,6 +92,9 @@ function moveAsideStep(cluster: Cluster, text: string): Step {
   return commandStep(text, { argv: ['mv', 'DATA_DIR', `DATA_DIR.${datedName(cluster, 'old')}`] });
 }
 
+const WITH_FOLDER =
+  'With a cluster folder, move its subfolder away, and run `kontikictl cluster add NAME=ADDRESS` instead of this';
+
 /** Replaces a member by an empty one, which receives the data of `kept`. One without an id was removed already. */
 export function replaceSteps(
   cluster: Cluster,
@@ -105,7 +108,7 @@ export function replaceSteps(
       `Stop ${label} so that nothing restarts it, and move its data directory aside if it has one`,
     ),
     ...(id === undefined ? [] : [ctlStep('Remove it, if the member list has it', kept, ['member', 'remove', id])]),
-    ctlStep(`Add ${label} again, and start it with the settings that this prints`, kept, add),
+    ctlStep(`Add ${label} again, and start it with the settings that this prints. ${WITH_FOLDER}`, kept, add),
     ctlStep('Promote it when it has caught up', kept, ['member', 'promote', 'NEW_MEMBER_ID']),
   ];
 }

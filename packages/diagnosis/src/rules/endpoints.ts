@@ -94,7 +94,12 @@ export function* checkEndpoints({ latest, ownCertificate }: Facts, clusters: rea
     server?.loginError ? `${url}: ${server.loginError}` : [],
   );
   if (refusals.length === 0) return;
-  const remedy = [{ text: 'Pass the credentials of a user with the role root' }];
+  const remedy = [
+    { text: 'Pass the credentials of a user with the role root' },
+    {
+      text: 'If the error is "too many requests", the member probably delays logins from this address after wrong passwords: stop the client that sends them, and run this command again',
+    },
+  ];
   yield { rule: 'login-failed', severity: 'warning', summary: 'The login is refused', evidence: refusals, remedy };
 }
 

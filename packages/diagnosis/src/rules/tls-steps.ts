@@ -4,6 +4,7 @@
 import type { Cluster } from '../clusters.js';
 import { ctlStep } from '../command.js';
 import type { Step } from '../finding.js';
+import { wrongPeerUrl } from './addresses.js';
 import { bestServer } from './text.js';
 
 const PEER_FLAGS = '--peer-cert-file=CERT_FILE --peer-key-file=KEY_FILE --peer-trusted-ca-file=CA_FILE';
@@ -20,6 +21,12 @@ export function peerTlsSteps(cluster: Cluster): readonly Step[] {
   const { members, running, hasList } = cluster;
   if (!hasList || running.length < members.length) {
     return [{ text: 'Enabling peer TLS needs all members. Run this command again when all of them respond' }];
+  }
+  // The commands below are made from the stored URLs, and would undo their correction.
+  if (members.some((member) => wrongPeerUrl(cluster, member) !== undefined)) {
+    return [
+      { text: 'Correct the stored peer URLs first, as peer-url-mismatch describes. Then run this command again' },
+    ];
   }
   const hasUnverifiedTls = running.some(({ server }) => server.report?.settings?.peerExposure === 'tls');
   const plain = members.filter(({ peerUrls }) => peerUrls.some((url) => url.startsWith('http:')));

@@ -7,6 +7,7 @@ import {
   type StoredMember,
 } from '@kontiki/diagnosis';
 import { type DeepPartial, kontiki, type MethodDefinition, rpc } from '@kontiki/proto';
+import { Exit } from '../../exit.js';
 import { Log } from '../../log.js';
 import { failedWith, isServerError } from '../../session/error-kinds.js';
 import { type Deadline, get } from '../../session/http.js';
@@ -76,7 +77,8 @@ export class EndpointReader implements AsyncDisposable {
     // Not after the calls, which take until the deadline if the member serves no clients.
     const reporting = measured && version.kontikiVersion ? this.#readReport(measured.id, deadline) : undefined;
     const [{ status, isRefused, ...called }, report] = await Promise.all([calling, reporting]);
-    if (report && !report.settings && status?.hasLeader && !called.loginError) await this.#fetchToken(deadline);
+    const needsToken = report && !report.settings && status?.hasLeader;
+    const loginError = called.loginError ?? (needsToken ? await this.#fetchToken(deadline) : undefined);
     if (membership) return { peer: { url, isGiven, certificate, ...membership } };
     const known = status ?? measured;
     if (known === undefined) {
@@ -87,7 +89,9 @@ export class EndpointReader implements AsyncDisposable {
     }
     // Behind a load balancer, the metrics may be those of another member.
     const ofHttp = measured?.id === known.id && { ...measured, ...variables, ...selfReportFacts(report) };
-    return { endpoint: { url, isGiven, certificate, server: { ...version, ...ofHttp, ...called, ...known } } };
+    return {
+      endpoint: { url, isGiven, certificate, server: { ...version, ...ofHttp, ...called, loginError, ...known } },
+    };
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -115,24 +119,24 @@ export class EndpointReader implements AsyncDisposable {
     return report && { ...report, sizes: this.#sizes };
   }
 
-  /** Logs in for the self-report of the next sample. */
-  async #fetchToken(deadline: Deadline): Promise<void> {
+  /** Logs in for the self-report of the next sample. @returns the error, if the login is refused */
+  async #fetchToken(deadline: Deadline): Promise<string | undefined> {
     const { credentials } = this.#settings;
-    if (credentials === undefined || this.#token !== undefined) return;
+    if (credentials === undefined || this.#token !== undefined) return undefined;
     if ('token' in credentials) {
       this.#token = credentials.token;
-      return;
+      return undefined;
     }
     const request = { name: credentials.username, password: credentials.password };
-    this.#token = await this.#anonymous
-      ?.then((session) =>
-        session.call(rpc.AuthDefinition.methods.authenticate, request, { timeoutMs: deadline.leftMs() }),
-      )
-      // Without a token, the settings are listed as not checked.
-      .then(
-        ({ token }) => token,
-        () => undefined,
-      );
+    try {
+      const session = await this.#anonymous;
+      const options = { timeoutMs: deadline.leftMs() };
+      this.#token = (await session?.call(rpc.AuthDefinition.methods.authenticate, request, options))?.token;
+      return undefined;
+    } catch (error) {
+      // After other errors, the settings are listed as not checked.
+      return failedWith(error, 'wrong-credentials', 'RequestTooManyRequests') ? (error as Error).message : undefined;
+    }
   }
 
   async #readConstants(deadline: Deadline): Promise<Constants> {
@@ -187,7 +191,9 @@ export class EndpointReader implements AsyncDisposable {
             note,
           )
         : undefined;
-    const loginError = errors.find((error) => failedWith(error, 'wrong-credentials'))?.message;
+    // A member throttles logins after many wrong passwords. Only the login fails with an `Exit`.
+    const isThrottled = (error: Error): boolean => error instanceof Exit && failedWith(error, 'RequestTooManyRequests');
+    const loginError = errors.find((error) => failedWith(error, 'wrong-credentials') || isThrottled(error))?.message;
     return {
       status: confirmed ?? status,
       members,
