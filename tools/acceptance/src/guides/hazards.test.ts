@@ -19,7 +19,7 @@ it.each([
   trial('true') + procedure('kontikictl del greeting'),
   procedure('kontikictl put invoices/7 paid'),
   procedure('kill -9 "$(cat m3.pid)"'),
-  procedure('on m3 systemctl kill --signal KILL kontikid'),
+  procedure('ssh 10.0.0.3 sudo systemctl kill --signal KILL kontikid'),
   procedure('cat > /etc/default/kontikid << EOF'),
   procedure('cp ops/prometheus.yml /etc/prometheus'),
   procedure('openssl req -x509 -nodes -days 3650 -keyout ca.key'),

@@ -28,7 +28,8 @@ const RULES: readonly Rule[] = [
     problem: 'causes a fault; put it into a trial',
   },
   {
-    pattern: /(?<![\w$])\/(?:var|etc)\//,
+    // On the machines of a test cluster, a trial has to use the members' directories.
+    pattern: /(?<![\w$])(?<!\bssh 10\.0\.0\..*)\/(?:var|etc)\//,
     where: 'trials',
     problem: 'uses a directory that a real member may have',
   },

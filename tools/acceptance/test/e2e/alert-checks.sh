@@ -13,7 +13,7 @@ has_series() { curl -s http://127.0.0.1:9090/api/v1/query --data-urlencode "quer
 fires() { eventually has_series "ALERTS{alertname='$1'}"; }
 
 # An alert also disappears while its member is not scraped. So all must have been up for several evaluations.
-ends() { eventually has_series "sum(min_over_time(up[4s])) == 3 unless on () ALERTS{alertname=~'$1'}"; }
+ends() { eventually has_series "sum(min_over_time(up{job='kontiki'}[4s])) == 3 unless on () ALERTS{alertname=~'$1'}"; }
 
 has_value() { # MEMBER KEY VALUE
   local host=10.0.0.$1
@@ -22,4 +22,12 @@ has_value() { # MEMBER KEY VALUE
 
 all_have() { # KEY VALUE
   for i in 1 2 3; do eventually has_value $i "$@"; done
+}
+
+is_voter() { kontikictl member list | grep -q "started, $1, .*false$"; }
+
+reports_corruption() { # MEMBER
+  local host=10.0.0.$1
+  curl -s --cacert "$ETCDCTL_CACERT" --cert "$ETCDCTL_CERT" --key "$ETCDCTL_KEY" \
+    "https://$host:2379/readyz/data_corruption" | grep -q failed
 }

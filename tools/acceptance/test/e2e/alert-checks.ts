@@ -10,20 +10,21 @@ function commandsOf(link: string): readonly string[] {
   return steps.map(({ commands }) => commands.join('\n'));
 }
 
-const [configure, issueCertificate, startPrometheus] = commandsOf('monitoring.md#set-up');
+const [issueCertificate, configure, addCertificate, startPrometheus] = commandsOf('monitoring.md#set-up');
 
-const FUNCTIONS = readFileSync(new URL('alert-checks.sh', import.meta.url), 'utf8');
+export const FUNCTIONS: string = readFileSync(new URL('alert-checks.sh', import.meta.url), 'utf8');
 
 /** The alerts fire without their waiting times, which `rules.test.yml` covers. */
 const WATCH = `${FUNCTIONS}
-${configure}
 ${issueCertificate}
+${configure}
+${addCertificate}
 sed -i '/^ *for: /d; s/scrape_interval: 5s/scrape_interval: 2s/; s/: 5s/: 1s/' /etc/prometheus-kontiki/*.yml
 ${startPrometheus}
 prometheus_pid=$!`;
 
 /** Certificates are backdated by a day, so this one is near the end of its lifetime. */
-const EXPIRE_SOON = 'kontikictl cert renew m1 --valid-for 1h; copy m1';
+const EXPIRE_SOON = 'kontikictl cert renew m1 --valid-for 1h; kontikictl cluster deploy';
 
 /** For each guide, the commands that run before a piece of its text. */
 const BEFORE: Readonly<Record<string, Readonly<Record<string, string>>>> = {
@@ -46,11 +47,11 @@ const BEFORE: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'back-up-and-restore.md': { '### Resume the backup': `${FUNCTIONS}\nall_have app/colour blue` },
   'tls.md': {
     '## Renew certificates': `${WATCH}
-sed -i '/^case/a client/scraper) scp "$@" root@localhost:/etc/prometheus-kontiki ;;' copy-certificates
+ssh 10.0.0.2 'echo an interrupted copy > /var/lib/kontiki/m2/member.crt'
+fires KontikiCertificateFilesInvalid
+${new Runbook('docs/guides/tls.md#renew-certificates').code('--overwrite')}
 ${EXPIRE_SOON}
-fires KontikiCertificateExpiresSoon
-on m2 'echo an interrupted copy > m2/member.crt'
-fires KontikiCertificateFilesInvalid`,
+fires KontikiCertificateExpiresSoon`,
     '## Replace the CA': `ends 'KontikiCertificate.*'
 
 ${EXPIRE_SOON}
@@ -65,9 +66,13 @@ kill -9 $prometheus_pid`,
 
 /** @returns an edit for this guide, which leaves the sections that it continues as they are */
 export function withAlertChecks(guide: string): (markdown: string, name: string) => string {
-  return (markdown, name) =>
-    Object.entries(name === guide ? (BEFORE[guide] ?? {}) : {}).reduce(
-      (text, [mark, commands]) => insertBefore(text, mark, `\`\`\`sh\n${commands}\n\`\`\`\n\n`),
-      markdown,
-    );
+  return (markdown, name) => insertBlocks(markdown, name === guide ? (BEFORE[guide] ?? {}) : {});
+}
+
+/** @param blocks  commands, by the piece of text before which they run */
+export function insertBlocks(markdown: string, blocks: Readonly<Record<string, string>>): string {
+  return Object.entries(blocks).reduce(
+    (text, [mark, commands]) => insertBefore(text, mark, `\`\`\`sh\n${commands}\n\`\`\`\n\n`),
+    markdown,
+  );
 }

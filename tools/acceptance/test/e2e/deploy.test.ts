@@ -1,10 +1,10 @@
 /** The Dockerfile, the compose file, the systemd unit and the workflows, checked by the programs that read them. */
-import { execFileSync, spawnSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { IS_THOROUGH, nodeBinary, repositoryRoot } from '@kontiki-tools/harness';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { startMembers } from '../../src/local-members.js';
 import { canCheckManifests, check } from '../../src/manifests.js';
@@ -75,28 +75,6 @@ it.each([...UNITS, 'kontiki-renew.service'])('%s sets each variable that it uses
   const used = unit.match(/(?<=^Exec.*\$\{?)\w+/gm) ?? [];
   expect(unit.match(/(?<=^Environment="?)\w+/gm) ?? []).toEqual(expect.arrayContaining(used));
 });
-
-it.skipIf(process.platform !== 'linux' || process.getuid?.() !== 0)(
-  "the manual's commands give the backup's key to the unit's user, and to nobody else",
-  () => {
-    const cwd = mkdtempSync(join(tmpdir(), 'kontiki-unit-'));
-    onTestFinished(() => rmSync(cwd, { recursive: true }));
-    const page = readFileSync(join(repositoryRoot, 'docs', 'guides', 'set-up-a-cluster.md'), 'utf8')
-      .replaceAll('/etc/', `${cwd}/etc/`)
-      .replaceAll('chown -R kontiki:', 'chown -R 65534:65534');
-    const script = [
-      'chmod 755 . && mkdir -m 755 etc && umask 077',
-      'mkdir -p cluster/backup && (cd cluster/backup && touch ca.crt client.crt client.key)',
-      ...(page.match(/^ *install .*\/etc\/kontiki.*/gm) ?? []),
-    ];
-    execFileSync('sh', ['-ec', script.join('\n')], { cwd });
-    const files = page.match(/(?<=ETCDCTL_(?:CACERT|CERT|KEY)=).*/g) ?? [];
-    const readableBy = (id: number): readonly string[] =>
-      files.filter((file) => spawnSync('cat', [file], { cwd, uid: id, gid: id }).status === 0);
-    expect(readableBy(65534)).toHaveLength(3);
-    expect(readableBy(65533)).toEqual([]);
-  },
-);
 
 const analyze = findProgram('systemd-analyze', 'it comes with systemd');
 

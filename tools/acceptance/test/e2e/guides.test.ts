@@ -8,6 +8,7 @@ import { canCreateMachines, machinesOf } from '../../src/guides/machines.js';
 import { findPrograms, missingPrograms } from '../../src/guides/programs.js';
 import { readTexts, runGuide, runSessions } from '../../src/guides/run-guide.js';
 import { withAlertChecks } from './alert-checks.js';
+import { withGuideChecks } from './guide-checks.js';
 import { insertBefore, withRevocationChecks } from './leaked-credential-checks.js';
 
 /** It only ends a guide that hangs: on a busy machine, a guide takes several times as long as usual. */
@@ -27,6 +28,7 @@ const ONLY_THOROUGH = [
   'move-out-to-etcd.md',
   'proxies.md',
   'read-replicas.md',
+  'short-lived-certificates.md',
   'upgrade-to-0.2.0.md',
   'upgrade-to-0.3.0.md',
   'upgrade-to-0.4.0.md',
@@ -68,19 +70,21 @@ for (const name of [...guides, '../five-minutes.md']) {
     ...(machinesOf(guide).length > 0 ? noMachines : []),
   ];
   const title = missing.length === 0 ? name : `${name} (there is no ${missing.join(', ')} here)`;
-  const alerts = canWatchAlerts && { edit: withAlertChecks(name) };
-  const checks = name === 'leaked-credential.md' ? { edit: withRevocationChecks } : alerts;
-  const follow = (): Promise<void> => runGuide(join(folder, name), { timeoutMs, ...checks });
+  const edits = [
+    withGuideChecks(name),
+    ...(canWatchAlerts ? [withAlertChecks(name)] : []),
+    ...(name === 'leaked-credential.md' ? [withRevocationChecks] : []),
+  ];
+  const edit = (markdown: string, page: string): string => edits.reduce((text, each) => each(text, page), markdown);
+  const follow = (): Promise<void> => runGuide(join(folder, name), { timeoutMs, edit });
   it.skipIf(missing.length > 0)(title, follow);
 }
 
 /** What the guide says in words: etcd takes the same file, and is restarted when its CA file has changed. */
 function withEtcd(markdown: string, name: string): string {
   if (name === SET_UP) return insertBefore(markdown, 'kontikictl cluster init', 'cp ~/bin/etcd ~/bin/kontikid\n');
-  // The test with Kontiki covers the backup service.
-  return markdown
-    .replace(/^<!-- .*#start-the-backup -->$/m, '')
-    .replace(/(replace-ca (?:start|finish).*\n)copy /g, '$1restart ');
+  const restart = 'for i in 1 2 3; do ssh 10.0.0.$i sudo systemctl restart kontikid; done\n';
+  return insertBefore(markdown, 'kontikictl cert replace-ca switch', restart);
 }
 
 if (IS_THOROUGH) {

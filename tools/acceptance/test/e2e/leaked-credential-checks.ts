@@ -50,7 +50,7 @@ done
 
 /** Adds checks to leaked-credential.md, and JWTs to the cluster that it continues. */
 export function withRevocationChecks(markdown: string, name: string): string {
-  if (name === 'set-up-a-cluster.md') return insertBefore(markdown, 'for m in m1 m2 m3; do prepare', WITH_JWT);
+  if (name === 'set-up-a-cluster.md') return insertBefore(markdown, 'kontikictl cluster deploy --package', WITH_JWT);
   if (name !== 'leaked-credential.md') return markdown;
   return Object.entries(BEFORE).reduce(
     (text, [heading, commands]) => insertBefore(text, `## ${heading}\n`, `\`\`\`sh\n${commands}\n\`\`\`\n\n`),

@@ -152,8 +152,9 @@ describe.skipIf(prometheus === undefined || process.platform !== 'linux')('the r
 
     const runbook = (await rig.fires(TROUBLE, `${on(m2)}, kind="low_space"`)).linkAfter('`low_space`');
     // The guide's member is m1, on another machine.
-    const setup = `larger='${larger}'; stop() { :; }; start() { exit; }; on() { sh -c "$2"; }\n`;
-    const run = (words: string): Promise<string> => rig.shell(setup + runbook.block(words).replaceAll('m1.data', data));
+    const setup = `larger='${larger}'; ssh() { shift; eval "$*"; }; sudo() { "$@"; }; systemctl() { :; }; kontikictl() { :; }\n`;
+    const run = (words: string): Promise<string> =>
+      rig.shell(setup + runbook.block(words).replaceAll('/var/lib/kontiki/m1.data', data));
     await rig.shell(`mkdir -p cluster/m1 && echo 'data-dir: ${data}' > cluster/m1/config.yml`);
     expect(await run('df -h')).toContain('100%');
     await m2.stop();

@@ -1,6 +1,6 @@
 # ssh [OPTION...] [root@]HOST COMMAND...: runs the command with the network and the files of that machine.
 while [[ $1 = -* ]]; do
-  if [[ $1 = -[lSo] ]]; then shift; fi
+  if [[ $1 = -[ilSo] ]]; then shift; fi
   shift
 done
 host=${1#root@}

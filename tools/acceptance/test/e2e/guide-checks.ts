@@ -1,0 +1,82 @@
+/** What the guides say in words, as commands between their blocks: waits, variants, and checks of the result. */
+import { FUNCTIONS, insertBlocks } from './alert-checks.js';
+import { Runbook } from './alert-rig.js';
+import { insertBefore } from './leaked-credential-checks.js';
+
+const BECOMES_VOTER = `${FUNCTIONS}\neventually is_voter m3`;
+/** The running service performs the update. */
+const UPDATE_BACKUP = `recipient=$(grep -o 'age1[a-z0-9]*' cluster/deploy.yml)
+ssh 10.0.0.9 "set -a && . /etc/default/kontiki-backup && kontikictl backup run --to /var/lib/kontiki-backup --recipient $recipient --once"`;
+const REINSTALL_M3 = `ssh 10.0.0.3 'systemctl stop kontikid && dpkg --force-bad-path --purge kontiki && rm "$MACHINE/units"'
+ssh 10.0.0.3 rm -r /var/lib/kontiki /var/lib/kontiki-deploy /etc/default/kontikid`;
+/** Nothing may start while the reinstalled m3 has no data, or while only m2 still has its old data. */
+const PARTLY_RESTORED = `rename() { ssh 10.0.0.$1 mv -T /var/lib/kontiki/m$1.$2 /var/lib/kontiki/m$1.$3; }
+is_refused() { ! kontikictl cluster deploy --start m1,m2,m3 > refusal 2>&1 && grep 'nothing was changed' refusal; }
+for i in 1 2; do ssh 10.0.0.$i systemctl stop kontikid; done
+is_refused
+rename 1 data old; rename 1 $token data; rename 3 $token data
+is_refused
+rename 1 data $token; rename 1 old data; rename 3 data $token`;
+const NEW_PACKAGE = `dpkg-deb --raw-extract kontiki_1_all.deb package && mv kontiki_1_all.deb earlier.deb
+sed -i 's/^Version: 1/Version: 2/' package/DEBIAN/control && echo 2 > package/var/lib/kontiki-package/version
+(cd package && md5sum var/lib/*/version > DEBIAN/md5sums) && dpkg-deb --build package kontiki_2_all.deb`;
+const allRun = (version: number): string =>
+  `for i in 1 2 3 9; do ssh 10.0.0.$i cat /var/lib/kontiki-package/version | grep -x ${version}; done
+kontikictl get greeting | grep hello`;
+
+/** For each guide, the commands that run before a piece of its text. */
+const BEFORE: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  'lose-a-member.md': { '## Check': BECOMES_VOTER },
+  'damaged-member.md': {
+    'A running member reports corruption': `${FUNCTIONS}\neventually reports_corruption 3`,
+    '## The database is damaged': BECOMES_VOTER,
+  },
+  'back-up-and-restore.md': {
+    '`backup list` prints': UPDATE_BACKUP,
+    'First [fetch the backup]': UPDATE_BACKUP,
+    'Stop the backup service, fetch': UPDATE_BACKUP,
+    'If machines are new or were reinstalled': REINSTALL_M3,
+    '**Continue only if all three': PARTLY_RESTORED,
+    '### Why revisions jump': 'test -z "$(grep -rl AGE-SECRET-KEY ../machines)"',
+  },
+  'expired-certificates.md': {
+    // A copy from before the renewal.
+    '## Certificates made by cluster init': 'cp -a cluster saved',
+    'If there is no copy': `rm -r cluster && mv saved cluster
+kontikictl cert renew ca
+kontikictl cert renew
+kontikictl cluster deploy --overwrite
+kontikictl cert check`,
+  },
+  'short-lived-certificates.md': {
+    '## If the service fails': `kontikictl cert renew m1 --valid-for 1h; kontikictl cluster deploy
+ssh 10.0.0.2 'echo an interrupted copy > /var/lib/kontiki/m2/member.crt'`,
+    'The service also delivers': `kontikictl cert renew m1 --valid-for 90d && systemctl start kontiki-renew
+kontikictl cert check
+${new Runbook('docs/guides/tls.md').block('replace-ca start')}
+systemctl start kontiki-renew
+${new Runbook('docs/guides/tls.md').block('replace-ca finish')}
+ssh 10.0.0.4 cat /etc/kontiki/shop/client.crt | cmp - cluster/shop/client.crt`,
+  },
+  'upgrade.md': {
+    '[Install](../install.md) the new': NEW_PACKAGE,
+    '## Roll back': `${allRun(2)}\nkontikictl snapshot status cluster/before-upgrade.db`,
+    '## Adopt cluster deploy': `rm kontiki_2_all.deb && mv earlier.deb kontiki_1_all.deb
+${new Runbook('docs/guides/upgrade.md').code('--allow-downgrade')}
+${allRun(1)}`,
+  },
+};
+
+/** @returns an edit for this guide and the sections that it continues */
+export function withGuideChecks(guide: string): (markdown: string, name: string) => string {
+  return (markdown, name) => {
+    if (name === guide) return insertBlocks(markdown, BEFORE[guide] ?? {});
+    // The test of lose-a-member.md waits for the whole minute.
+    if (guide === 'lose-the-quorum.md' && name === 'set-up-a-cluster.md') {
+      const setting = `echo 'promote-learners-after: 2s' >> cluster/settings.yml\n`;
+      return insertBefore(markdown, 'kontikictl cluster deploy --package', setting);
+    }
+    if (guide !== 'change-addresses.md') return markdown;
+    return markdown.replace(/^members=.*/m, (line) => line.replaceAll('10.0.0.', '10.0.0.2'));
+  };
+}
