@@ -147,6 +147,7 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       // Listeners.
       ...['server/open-network.ts', 'server/readable-keys.ts', 'server/serve.ts', 'server/server-listeners.ts'],
       ...['server/server.ts', 'server/open-self-report.ts', 'server/server-tls.ts', 'rpc/server.ts'],
+      'server/open-service-probe.ts',
     ],
   },
   ctl: {
@@ -184,7 +185,8 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       'certificates/',
       'commands/certificates/',
       'commands/doctor/',
-      ...['deploy/files.ts', 'deploy/model.ts', 'deploy/ssh.ts', 'deploy/wanted.ts'],
+      'commands/deploy/',
+      'deploy/',
       'backup/hashes.ts',
       'backup/metrics.ts',
       'backup/storage/age-program.ts',

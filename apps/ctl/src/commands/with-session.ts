@@ -1,4 +1,3 @@
-import { dirname } from 'node:path';
 import { type Invocation, inheritedFlags, nameOf } from '../command-line/command.js';
 import { applyEnvironment, variableOf } from '../command-line/environment.js';
 import { Exit, ExitCode } from '../exit.js';
@@ -38,12 +37,8 @@ export async function prepare(invocation: Invocation): Promise<Prepared> {
 async function checkFolderCertificate(certFile: string, endpoints: readonly string[]): Promise<void> {
   if (!/(?:^|[/\\])admin[/\\]client\.crt$/.test(certFile)) return;
   if (endpoints.every((endpoint) => endpoint.startsWith('http://'))) return;
-  // Other users do not wait for these modules.
-  const { ClusterFolder } = await import('../certificates/cluster-folder.js');
-  const { checkAdminExpiry } = await import('../certificates/admin-expiry.js');
-  // The administrator's files may have been copied out of their folder.
-  const folder = await ClusterFolder.open(dirname(dirname(certFile))).catch(() => undefined);
-  if (folder !== undefined) await checkAdminExpiry(folder);
+  // Other users do not wait for this module.
+  await (await import('../certificates/admin-expiry.js')).checkAdminFile(certFile);
 }
 
 /** {@link prepare} for a caller that prints no results. */

@@ -61,7 +61,7 @@ it.each([
   ['--backup-to /srv/backup', /belongs to --backup-machine/],
   ['--backup-machine=-oProxyCommand=x', /neither a host name/],
   ['--backup-machine m1 --backup-to backups', /absolute path/],
-  ['--backup-machine m1 --backup-to /srv/../home/ann', /cannot write below \/home/],
+  ['--backup-machine m1 --backup-to /srv/../etc/backup', /cannot write below \/etc/],
   ['--backup-machine m1 --backup-to /var/lib/kontiki/backup', /cannot write below/],
   ['--backup-machine m1 --backup-recipient AGE-SECRET-KEY-1', /is a secret key/],
 ])('init refuses %s, and writes nothing', async (flags, reason) => {

@@ -1,10 +1,11 @@
 /*
  * What clients see on the network while the gate is closed. The services check the gate themselves.
  */
-import type { Socket } from 'node:net';
 import { type HttpHandler, type Routes, textResponse } from '@kontiki/daemon/http';
 import type { ConnectionHandler, ConnectionInfo } from '@kontiki/daemon/net';
 import type { ClientGate } from '../membership/client-gate.js';
+
+type Socket = Parameters<ConnectionHandler>[0];
 
 /**
  * Delays the HTTP/2 handshake until the gate opens. gRPC clients send calls only to endpoints that have completed it,

@@ -2,6 +2,7 @@ import type { Command } from '../../command-line/command.js';
 import type { Flag } from '../../command-line/flag.js';
 import { backupCommand } from '../backup/definition.js';
 import { certCommand, clusterCommand } from '../certificates/definition.js';
+import { deployCommand } from '../deploy/definition.js';
 import { GROUPS } from '../groups.js';
 import { quotaCommand } from '../quota/definition.js';
 import { kvCommand } from '../transfer/definition.js';
@@ -31,7 +32,7 @@ The exit code is 1 if something needs action. --command-timeout limits the whole
 export const additionalCommands: readonly Command[] = [
   backupCommand,
   kvCommand,
-  clusterCommand,
+  { ...clusterCommand, commands: [...clusterCommand.commands!, deployCommand] },
   certCommand,
   quotaCommand,
   {

@@ -13,7 +13,7 @@ import type { ClusterFacts, Found, Service } from '../../deploy/model.js';
 import type { RemoteShell } from '../../deploy/ssh.js';
 import { get } from '../../session/http.js';
 import { readTls } from '../../session/settings.js';
-import { Administrator } from './administrator.js';
+import { Administrator } from '../certificates/administrator.js';
 
 /** It includes starting `ssh`, perhaps through a jump host. */
 const MIN_TIMEOUT_MS = 15_000;

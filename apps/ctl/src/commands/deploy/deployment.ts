@@ -27,10 +27,10 @@ import {
 import { keepsQuorum, type Step } from '../../deploy/plan.js';
 import type { RemoteShell } from '../../deploy/ssh.js';
 import type { FolderContents } from '../../deploy/wanted.js';
+import { enableAuthentication } from '../certificates/enable-auth.js';
 import { saveSnapshotFile } from '../cluster/snapshot.js';
-import { hasRecorded, tryBackupKey, verifyBackup } from './deploy-backup.js';
-import type { TunnelledCluster } from './deploy-cluster.js';
-import { enableAuthentication } from './enable-auth.js';
+import { hasRecorded, tryBackupKey, verifyBackup } from './backup-checks.js';
+import type { TunnelledCluster } from './tunnelled-cluster.js';
 
 const POLL_MS = 500;
 const LATE = {

@@ -12,12 +12,12 @@ import { RemoteShell, UnreachableError } from '../../deploy/ssh.js';
 import { addDeployments, createDeploymentId, readWanted } from '../../deploy/wanted.js';
 import { badArguments } from '../../exit.js';
 import type { Host } from '../../host.js';
-import { folderPathOf } from './administrator.js';
-import { lastDelivery } from './delivery.js';
-import { TunnelledCluster } from './deploy-cluster.js';
-import { Deployment } from './deploy-steps.js';
-import { refuseFlags } from './flag-values.js';
-import { readOwnCertificate } from './holder-files.js';
+import { folderPathOf } from '../certificates/administrator.js';
+import { lastDelivery } from '../certificates/delivery.js';
+import { refuseFlags } from '../certificates/flag-values.js';
+import { readOwnCertificate } from '../certificates/holder-files.js';
+import { Deployment } from './deployment.js';
+import { TunnelledCluster } from './tunnelled-cluster.js';
 
 export const deploy: Run = async (invocation) => {
   const { flags, host } = invocation;
