@@ -1,26 +1,19 @@
 /*
  * The settings that members can share, and the check of a file with the member's own definitions.
  */
-import {
-  type FlagName,
-  merge,
-  readConfigFile,
-  retentionWarnings,
-  valuesProblem,
-  type Warning,
-} from '@kontiki/daemon/settings';
+import { merge, readConfigFile, retentionWarnings, valuesProblem, type Warning } from '@kontiki/daemon/settings';
 
 /** None of them is about one member's role or address, is meant for a single start, or names a file to read. */
 export const SHARED_KEYS: readonly string[] = [
-  ...(['auto-compaction-mode', 'auto-compaction-retention', 'emergency-compaction-retention'] as const),
-  ...(['quota-backend-bytes', 'memory-budget', 'nospace-recovery', 'max-request-bytes', 'max-txn-ops'] as const),
-  ...(['heartbeat-interval', 'election-timeout', 'pre-vote', 'snapshot-count', 'snapshot-catchup-entries'] as const),
-  ...(['max-learners', 'promote-learners-after', 'watch-progress-notify-interval'] as const),
-  ...(['data-check-interval', 'corrupt-check-time', 'compact-hash-check-time'] as const),
-  ...(['audit-log', 'audit-log-keys', 'audit-log-reads', 'audit-log-max-size', 'audit-log-max-bytes'] as const),
-  ...(['auth-token-ttl', 'bcrypt-cost', 'tls-min-version', 'tls-max-version', 'cipher-suites'] as const),
-  ...(['feature-gates', 'metrics', 'log-level', 'log-format'] as const),
-] satisfies FlagName[];
+  ...['auto-compaction-mode', 'auto-compaction-retention', 'emergency-compaction-retention'],
+  ...['quota-backend-bytes', 'memory-budget', 'nospace-recovery', 'max-request-bytes', 'max-txn-ops'],
+  ...['heartbeat-interval', 'election-timeout', 'pre-vote', 'snapshot-count', 'snapshot-catchup-entries'],
+  ...['max-learners', 'promote-learners-after', 'watch-progress-notify-interval'],
+  ...['data-check-interval', 'corrupt-check-time', 'compact-hash-check-time'],
+  ...['audit-log', 'audit-log-keys', 'audit-log-reads', 'audit-log-max-size', 'audit-log-max-bytes'],
+  ...['auth-token-ttl', 'bcrypt-cost', 'tls-min-version', 'tls-max-version', 'cipher-suites'],
+  ...['feature-gates', 'metrics', 'log-level', 'log-format'],
+];
 
 /** Why a member would refuse this config.yml, or else its warnings as sentences. */
 export function checkConfig(config: string, path: string): { readonly problem: string } | { readonly notes: string[] } {
