@@ -10,7 +10,12 @@ it('backup verify says how old the newest point is, and warns until a stopped ba
   rig.plan('m1');
   await rig.start(['m1']);
   const place = join(rig.directory, 'backup');
-  const backUp = () => rig.ctl('m1', 'backup', 'run', '--once', `--to=${place}`);
+  // The command sleeps in a loop to keep its process alive, so this sleep must not end at once.
+  const sleep = () => new Promise<void>(() => {});
+  const backUp = async (): Promise<void> => {
+    const words = ['backup', 'run', '--once', `--to=${place}`, `--endpoints=${rig.member('m1').endpoint}`];
+    expect(await runInProcess(words, { sleep })).toMatchObject({ code: 0 });
+  };
   const verify = () => runInProcess(['backup', 'verify', `--from=${place}`]);
   await rig.ctl('m1', 'put', 'key', 'value');
   await backUp();
