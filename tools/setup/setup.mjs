@@ -37,9 +37,7 @@ const STAGES = {
 };
 
 const PARENT_CHECK_MS = 200;
-
-/** @type {import('node:child_process').ChildProcess | undefined} */
-let child;
+const STOP_SIGNALS = ['SIGINT', 'SIGTERM'];
 
 const [major, minor] = process.versions.node.split('.').map(Number);
 if (major < 20 || major === 21 || (major === 20 && minor < 19) || (major === 22 && minor < 12)) {
@@ -108,7 +106,6 @@ function stopWithParent() {
     // By the second check, a SIGHUP that has ended the parent has arrived here too.
     if (process.ppid === parent || ++checksWithoutParent < 2) return;
     clearInterval(timer);
-    child?.kill('SIGTERM');
     process.kill(process.pid, 'SIGTERM');
   }, PARENT_CHECK_MS).unref();
   // Under `nohup`, a hangup ends npm, but the member continues.
@@ -188,7 +185,8 @@ function read(file) {
 }
 
 /**
- * Runs a program, and exits if it fails.
+ * Runs a program, and exits if it fails. After SIGINT or SIGTERM it exits only when the program has, because the next
+ * set-up would otherwise delete folders that the program still writes.
  *
  * @param output  with `pipe`, what the program prints is shown only if it fails
  */
@@ -196,9 +194,22 @@ async function run(program, args, output = 'inherit') {
   // On Windows the programs of packages are scripts, which only a shell starts.
   const [command, rest, shell] =
     process.platform === 'win32' ? [[program, ...args].map(quote).join(' '), [], true] : [program, args, false];
-  child = spawn(command, rest, { stdio: ['inherit', output, output], shell });
+  let received;
+  const onSignal = (signal) => {
+    received = signal;
+    // A terminal sends SIGINT to the program too, and a second one would interrupt its cleanup.
+    if (signal === 'SIGTERM') child.kill(signal);
+  };
+  for (const signal of STOP_SIGNALS) process.on(signal, onSignal);
+  const child = spawn(command, rest, { stdio: ['inherit', output, output], shell });
   const printed = [child.stdout, child.stderr].map((stream) => (stream ? text(stream) : ''));
   const [status] = await once(child, 'close').catch((error) => fail(`${program}: ${error.message}`));
+  for (const signal of STOP_SIGNALS) process.off(signal, onSignal);
+  if (received !== undefined) {
+    process.kill(process.pid, received);
+    // The first process of a container is not ended by that.
+    process.exit(1);
+  }
   if (status === 0) return;
   process.stdout.write(await printed[0]);
   process.stderr.write(await printed[1]);

@@ -23,6 +23,13 @@ const PROGRAMS = {
   turbo: '[ "$FAIL" != turbo ] || { echo cannot build >&2; exit 1; }',
   vitest: 'echo tested',
 };
+/** With `SLOW` set to its name, a program runs until a signal arrives, and then needs time to exit. */
+const SLOW = `if [ "$SLOW" = "\${0##*/}" ]; then
+    trap 'sleep 0.5; rm running; exit 0' INT TERM
+    touch running
+    for try in $(seq 100); do sleep 0.1; done
+    exit 1
+  fi`;
 const MEMBER = `process.on('SIGTERM', () => { console.log('stopped'); process.exit(); });
   process.on('SIGHUP', () => {}).on('SIGUSR2', () => console.log('running'));
   console.log('ready', process.pid);
@@ -79,7 +86,7 @@ describe.skipIf(process.platform === 'win32')('the set-up', () => {
     cwd = join(home, 'kontiki-main (1) [a] #2 100% & 中文');
     const PNPM = join(root, '.setup/node_modules/.bin/pnpm');
     env = { HOME: home, PATH: `${home}/bin:${process.env['PATH']}`, PNPM, npm_lifecycle_event: 'start' };
-    for (const [name, script] of Object.entries(PROGRAMS)) write(`../bin/${name}`, `#!/bin/sh\n${script}\n`);
+    for (const [name, script] of Object.entries(PROGRAMS)) write(`../bin/${name}`, `#!/bin/sh\n${SLOW}\n${script}\n`);
     write('tools/setup/setup.mjs', readFileSync(join(root, 'tools/setup/setup.mjs'), 'utf8'));
     write('package.json', { packageManager });
     write('pnpm-workspace.yaml', { packages: ['apps/*', 'packages/*', 'tools/*'] });
@@ -119,6 +126,25 @@ describe.skipIf(process.platform === 'win32')('the set-up', () => {
   it('recovers from a failed installation of further dependencies', () => {
     expect(setUp(['all'], 'pnpm').status).toBe(1);
     expectInstalls();
+  });
+
+  it.each([
+    ['npm', 'SIGINT'],
+    ['npm', 'SIGTERM'],
+    ['pnpm', 'SIGINT'],
+    ['turbo', 'SIGTERM'],
+  ] as const)('exits only after %s at %s', async (program, signal) => {
+    const running = join(cwd, 'running');
+    const stamp = join(cwd, program === 'npm' ? '.setup' : '.', 'node_modules/.kontiki-installed');
+    for (const file of [running, stamp]) rmSync(file, { force: true });
+    const options = { cwd, env: { ...env, SLOW: program }, detached: true, stdio: 'ignore' } as const;
+    const setup = spawn(process.execPath, ['tools/setup/setup.mjs', 'server'], options);
+    const exited = once(setup, 'exit');
+    while (!existsSync(running) && setup.exitCode === null) await sleep(20);
+    // A terminal sends SIGINT to the whole process group.
+    process.kill(signal === 'SIGINT' ? -setup.pid! : setup.pid!, signal);
+    expect(await exited).toEqual([null, signal]);
+    expect([existsSync(running), existsSync(stamp)]).toEqual([false, program === 'turbo']);
   });
 
   it('shows why a build has failed', () => {
