@@ -60,7 +60,7 @@ export interface ConfigurationOptions {
 
 const SETTINGS: Kind = {
   description: 'an object with { default } for each setting',
-  accepts: (value) => isObject(value) && Object.values(value).every((each) => isObject(each) && 'default' in each),
+  accepts: isObject,
 };
 const OPTIONS: KindsOf<ConfigurationOptions> = { onInvalid: CALLBACK, signal: SIGNAL };
 const WARNING = 'KONTIKI_SETTING_IGNORED';
@@ -268,7 +268,7 @@ export async function configuration<S extends Settings>(
   options: ConfigurationOptions = {},
 ): Promise<Configuration<S>> {
   checkNamed(client, name);
-  check('settings', settings, SETTINGS);
+  checkSettings(name, settings);
   checkOptions(options, OPTIONS);
   if (name.endsWith('/')) {
     warnOnce(
@@ -284,6 +284,22 @@ export async function configuration<S extends Settings>(
   } catch (error) {
     await cache.close();
     throw error;
+  }
+}
+
+/** @throws EtcdError `INVALID_ARGUMENT` */
+function checkSettings(folder: string, settings: Settings): void {
+  check('settings', settings, SETTINGS);
+  for (const [name, setting] of Object.entries<unknown>(settings)) {
+    if (!isObject(setting) || !('default' in setting)) {
+      const remedy = 'write { default: value } or { schema, default: value }';
+      throw new EtcdError('INVALID_ARGUMENT', `settings.${name} has no default: ${remedy}`);
+    }
+    // A schema of zod has a method named `default`.
+    if ('~standard' in setting && setting['schema'] === undefined) {
+      const problem = `the setting ${folder}/${name} is a schema, so it is not validated and its default may be wrong`;
+      warnOnce(WARNING, `${problem}: write { schema, default: value }`);
+    }
   }
 }
 

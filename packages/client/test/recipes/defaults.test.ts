@@ -77,6 +77,16 @@ it('a default gets missing fields from the schema, or causes a warning until the
   expect(warnings).toEqual([expect.stringMatching(/lacking.*lacks host/), expect.stringContaining('throwing')]);
 });
 
+it('a schema in place of a setting causes a warning, or an error if it has no default', async () => {
+  const warnings = recordWarnings();
+  await configuration(client, 'app', { port: { ...host, default: () => host } });
+  expect(warnings).toEqual([expect.stringMatching(/app\/port is a schema.*\{ schema, default: value \}/)]);
+  await expect(configuration(client, 'app', { port: host as never })).rejects.toMatchObject({
+    code: 'INVALID_ARGUMENT',
+    message: 'settings.port has no default: write { default: value } or { schema, default: value }',
+  });
+});
+
 it('an invalid value causes one warning, which tells whether the default is used', async () => {
   const warnings = recordWarnings();
   await client.put('app/port', '54x');
