@@ -88,14 +88,15 @@ export class QueueItem<V> implements AsyncClosable {
   /**
    * Deletes the item, and writes results in the same revision: `done([client.op.put('sum', '7')])`.
    *
-   * @throws EtcdError `LEASE_LOST` if other consumers can have it; then nothing is written
+   * @throws EtcdError `LEASE_LOST` if other consumers can have it, or it was edited; then nothing is written
    */
   async done(results: readonly Op[] = []): Promise<void> {
     check('results', results, RESULTS);
-    const { item, key } = this.#claim;
+    const { item, key, revision } = this.#claim;
+    // An edit after the claim has not been processed, and must not be deleted.
     const txn = this.#space
       .txn()
-      .if(() => [this.isHeld])
+      .if(() => [this.isHeld, this.#space.when.mod(item).lt(revision)])
       .then((t) => [t.delete(item), t.delete(key), ...results])
       .else((t) => [t.get(item, { as: 'none' })]);
     let outcomeUnknown = false;
@@ -114,7 +115,10 @@ export class QueueItem<V> implements AsyncClosable {
     // If the item is gone while the lease is valid, an earlier attempt has succeeded.
     const isDone = result.succeeded || (outcomeUnknown && !this.signal.aborted && result.results[0].kv === undefined);
     if (isDone) return this.#release();
-    const loss = new EtcdError('LEASE_LOST', `${item} is not held any more: others may have it`);
+    const wasEdited = (result.results[0].kv?.modRevision ?? 0) > revision;
+    if (wasEdited) await this.#deleteClaim();
+    const problem = wasEdited ? 'was changed after it was taken' : 'is not held any more';
+    const loss = new EtcdError('LEASE_LOST', `${item} ${problem}: others may have it`);
     await this.#lose(loss);
     throw loss;
   }
@@ -124,21 +128,28 @@ export class QueueItem<V> implements AsyncClosable {
     if (this.#end.signal.aborted) return;
     this.#stopWatching();
     const { key, revision, id, mayArriveLate } = this.#claim;
-    const { signal } = this.#session;
-    if (!this.#ownsSession) {
-      // Compares the revision, so that a later claim of another consumer is not deleted.
-      const txn = this.#space
-        .txn()
-        .if(() => [this.isHeld])
-        .then((t) => [t.delete(key)]);
-      const release = (): Promise<unknown> => txn.commit({ timeout: '3s' });
-      // Retried until the session ends, which deletes the claim, too.
-      await release().catch(() => {
-        void retryUntilRepaired(this.#space.connection.calls, `release ${key}`, signal, release).catch(() => undefined);
-      });
-      if (mayArriveLate) void deleteLatePuts(this.#space, key, revision + 1, signal, id);
+    await this.#deleteClaim();
+    if (mayArriveLate && !this.#ownsSession) {
+      void deleteLatePuts(this.#space, key, revision + 1, this.#session.signal, id);
     }
     await this.#release();
+  }
+
+  /** Only needed in a shared session: the item's own session is closed, which deletes the claim. Never throws. */
+  async #deleteClaim(): Promise<void> {
+    if (this.#ownsSession) return;
+    const { key } = this.#claim;
+    const { signal } = this.#session;
+    // Compares the revision, so that a later claim of another consumer is not deleted.
+    const txn = this.#space
+      .txn()
+      .if(() => [this.isHeld])
+      .then((t) => [t.delete(key)]);
+    const release = (): Promise<unknown> => txn.commit({ timeout: '3s' });
+    // Retried until the session ends, which deletes the claim, too.
+    await release().catch(() => {
+      void retryUntilRepaired(this.#space.connection.calls, `release ${key}`, signal, release).catch(() => undefined);
+    });
   }
 
   #watchClaim(): () => void {
