@@ -1,4 +1,5 @@
 import { warnOnce } from '@kontiki/std';
+import { describe } from '../arguments.js';
 import type { CallExecutor } from '../call-executor.js';
 import { LinkedAbortController } from '../linked-abort-controller.js';
 
@@ -24,6 +25,15 @@ export async function repeatCheck(
     const problem = `the check of ${subject} is overdue, and the instance stays listed or unlisted until it ends`;
     warnOnce('KONTIKI_CHECK_OVERDUE', `${problem}. Give the check a timeout that is shorter than the option every`);
   };
+  let hasThrown = false;
+  // Only the first error, because a message may differ each time.
+  const onThrown = (error: unknown): void => {
+    if (hasThrown || signal.aborted) return;
+    hasThrown = true;
+    const reason = error instanceof Error ? error.message : describe(error);
+    const problem = `the check of ${subject} has thrown (${reason}), so the instance is not listed until it passes`;
+    warnOnce('KONTIKI_CHECK_FAILED', `${problem}. To fail without this warning, return false`);
+  };
   const hasPassed = (ms: number, end: AbortSignal): Promise<boolean> =>
     calls.sleep(ms, end).then(
       () => true,
@@ -32,17 +42,17 @@ export async function repeatCheck(
   do {
     const running = new LinkedAbortController(signal);
     void hasPassed(Math.max(everyMs, MIN_OVERDUE_MS), running.signal).then((isOverdue) => isOverdue && warn());
-    const isHealthy = await isPassing(check);
+    const isHealthy = await isPassing(check, onThrown);
     running.abort(undefined);
     onResult(isHealthy);
   } while (!signal.aborted && (await hasPassed(everyMs, signal)));
 }
 
-async function isPassing(check: () => unknown): Promise<boolean> {
+async function isPassing(check: () => unknown, onThrown: (error: unknown) => void): Promise<boolean> {
   try {
     return (await check()) !== false;
-  } catch {
-    // Unhealthy.
+  } catch (error) {
+    onThrown(error);
     return false;
   }
 }

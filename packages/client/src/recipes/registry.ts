@@ -8,6 +8,7 @@ import type { KeyValue } from '../key-value.js';
 import type { Namespace } from '../kv/namespace.js';
 import { LinkedAbortController } from '../linked-abort-controller.js';
 import { Outage } from '../outage.js';
+import type { Op } from '../txn/op.js';
 import { type Codec, json } from '../typed/codec.js';
 import type { RangeCache } from '../watch/range-cache.js';
 import { repeatCheck } from './health-check.js';
@@ -35,7 +36,7 @@ export interface RegisterOptions {
 }
 
 const REGISTER_OPTIONS: KindsOf<RegisterOptions> = { ttl: DURATION, check: CALLBACK, every: DURATION };
-/** Limits the writes if another program keeps deleting the key. */
+/** Limits the writes if another program keeps deleting or replacing the key. */
 const RELIST_DELAY_MS = 100;
 const KEY_WARNING = 'KONTIKI_REGISTRATION_CHANGED';
 
@@ -57,6 +58,7 @@ const instances: Codec<Instance> = /* @__PURE__ */ (() => {
  *
  * Workers with the same address share one key, which belongs to the one whose lease it has. Each session replaces the
  * key once, because it may be left by a crashed process. After that, it only creates an absent key or deletes its own.
+ * A key without a lease belongs to no worker and would never expire, so each worker treats it as its own.
  */
 export class Registration implements AsyncClosable {
   readonly #space: Namespace;
@@ -174,21 +176,31 @@ export class Registration implements AsyncClosable {
       isFollowing = true;
       const isHealthy = this.#isHealthy;
       const isOwn = kv?.lease === session.lease.id;
+      const lacksLease = kv !== undefined && kv.lease === undefined;
       const isValid = kv?.value?.address === this.#instance.address;
       const wasDeleted = isHealthy && kv === undefined && this.#listedIn !== undefined;
       hasWritten ||= isOwn;
       this.#listedIn = isValid && (isHealthy || isOwn) ? session : undefined;
-      if (isHealthy ? kv === undefined || !hasWritten : isOwn) {
+      const needsRepair: boolean = lacksLease && (isHealthy ? hasWritten : isHealthy === false);
+      if (needsRepair || (isHealthy ? kv === undefined || !hasWritten : isOwn)) {
         if (wasDeleted) await calls.sleep(RELIST_DELAY_MS, signal);
+        const { lease } = session;
+        const put = (): Op =>
+          needsRepair && isValid ? keys.op.touch(key, { lease }) : keys.op.put(key, this.#instance, { lease });
         // Requires the revision that was read, so that a late attempt cannot replace or delete another worker's key.
         const change = this.#space
           .txn()
           .if(() => [keys.when.mod(key).eq(kv?.modRevision ?? 0)])
-          .then(() => [isHealthy ? keys.op.put(key, this.#instance, { lease: session.lease }) : keys.op.delete(key)]);
+          .then(() => [isHealthy ? put() : keys.op.delete(key)]);
         const { succeeded } = await retryUntilAnswered(calls, signal, () => change.commit({ signal }));
         hasWritten ||= succeeded;
         if (!isHealthy) this.#listedIn = undefined;
         if (succeeded && wasDeleted) warnOfDeletion(key);
+        if (succeeded && needsRepair) {
+          warnOfMissingLease(key);
+          // After the repair, because `close` does not remove a key without a lease.
+          await calls.sleep(RELIST_DELAY_MS, signal);
+        }
         continue;
       }
       if (isHealthy && !isValid)
@@ -215,6 +227,7 @@ export async function register(
   checkNamed(client, service);
   checkProperties<{ readonly address: string }>(instance, { address: required(NAME) }, 'instance');
   checkOptions(options, REGISTER_OPTIONS);
+  warnOfMisplacedOptions(instance, options);
   let registration: Registration | undefined;
   await new Promise<void>((resolve, reject) => {
     let hasReturned = false;
@@ -249,6 +262,20 @@ export async function discover(
   // Another service may have the name of this one and a slash as its prefix. Addresses may contain slashes, too.
   const includes = ({ key, value }: KeyValue<Instance>): boolean => !key.includes('/') || key === value.address;
   return listed.replica({ prefix: '' }, { includes, recover, signal });
+}
+
+/** Other properties cause no warning, because an instance may be an object that also serves other purposes. */
+function warnOfMisplacedOptions(instance: Instance, options: RegisterOptions): void {
+  for (const name of Object.keys(instance)) {
+    if (!Object.hasOwn(REGISTER_OPTIONS, name) || name in options) continue;
+    const remedy = `pass it as the fourth argument, as in register(client, service, { address }, { ${name} })`;
+    warnOnce('KONTIKI_UNKNOWN_OPTION', `@kontiki/client ignores the option "instance.${name}": ${remedy}`);
+  }
+}
+
+function warnOfMissingLease(key: string): void {
+  const problem = `${key} was written without a lease, so its registration has taken it over`;
+  warnOnce(KEY_WARNING, `${problem}. To edit the key, keep its lease, as with put --ignore-lease`);
 }
 
 function warnOfDeletion(key: string): void {

@@ -76,6 +76,34 @@ it('an item is not done by an unanswered request after its claim was deleted', a
   await expect(environment.until(item.done())).rejects.toMatchObject(LOST);
 });
 
+describe.each(['its own', 'a shared'])('an item that was taken with %s session', (kind) => {
+  async function take() {
+    await queue(client, 'q').put('old');
+    const { kvs } = await client.list({ prefix: 'q/items/' }).all();
+    const item = await queue(client, 'q').take(kind === 'a shared' ? { session: await openSession(client) } : {});
+    return { item, key: kvs[0]!.key, done: () => environment.until(item.done([client.op.put('result', '1')])) };
+  }
+
+  it.each([0, 1])('is not done after an edit, and is taken again, with %i lost responses', async (lost) => {
+    const { item, key, done } = await take();
+    await client.put(key, 'new');
+    if (lost > 0) environment.etcd.faults.loseAnswers(lost);
+    await expect(done()).rejects.toMatchObject({ ...LOST, message: expect.stringContaining('was changed') });
+    expect([await client.get('result'), item.signal.reason]).toMatchObject([undefined, LOST]);
+    const again = await queue(client, 'q').take({ wait: 0 });
+    await again.done();
+    expect([again.value, await queue(client, 'q').size()]).toEqual(['new', 0]);
+  });
+
+  it('is still done after it was deleted without its claim', async () => {
+    const { key, done } = await take();
+    await client.delete(key);
+    await pass();
+    await done();
+    expect((await client.get('result'))?.version).toBe(1);
+  });
+});
+
 describe('a registration', () => {
   const stored = () => client.get('api/a:1');
 
@@ -106,12 +134,53 @@ describe('a registration', () => {
   it('is not listed while its key has a foreign value', async () => {
     const warnings = recordWarnings();
     const registration = await register(client, 'api', INSTANCE);
-    await client.put('api/a:1', 'other');
+    await client.put('api/a:1', 'other', { lease: await client.lease({ ttl: '1m' }) });
     await pass();
     expect([registration.isListed, warnings]).toEqual([false, [expect.stringContaining('delete that key')]]);
     await client.delete('api/a:1');
     await pass();
     expect(registration.isListed).toBe(true);
+  });
+
+  it.each([
+    ['the same value', '{"Op":0,"Addr":"a:1","Metadata":null}', true],
+    ['edited metadata', '{"Op":0,"Addr":"a:1","Metadata":7}', true],
+    ['an invalid value', 'other', false],
+  ])('attaches its lease again after a put without one: %s', async (_, value, isKept) => {
+    const warnings = recordWarnings();
+    const registration = await register(client, 'api', INSTANCE);
+    const before = (await stored())!;
+    await client.put('api/a:1', value);
+    await pass();
+    expect(await stored()).toMatchObject({ lease: before.lease, value: isKept ? value : before.value, version: 3 });
+    expect([registration.isListed, warnings]).toEqual([true, [expect.stringContaining('without a lease')]]);
+    await registration.close();
+    expect(await stored()).toBeUndefined();
+  });
+
+  it('that is unhealthy deletes its key after a put without a lease', async () => {
+    const warnings = recordWarnings();
+    await register(client, 'api', INSTANCE, { check: () => false });
+    await client.put('api/a:1', '{"Addr":"a:1"}');
+    await pass();
+    expect([await stored(), warnings]).toEqual([undefined, [expect.stringContaining('without a lease')]]);
+  });
+
+  it.each(['check', 'ttl', 'every'])('warns of the option %s in its instance', async (name) => {
+    const warnings = recordWarnings();
+    const both = { ...INSTANCE, zone: 'eu', [name]: name === 'check' ? () => true : '5s' };
+    await register(client, 'api', both);
+    expect(warnings).toEqual([expect.stringMatching(`^KONTIKI_UNKNOWN_OPTION.*instance.${name}.*fourth argument`)]);
+    await register(client, 'other', both, both as never);
+    expect(warnings.filter((warning) => warning.includes('fourth'))).toHaveLength(1);
+  });
+
+  it('warns of the first error that its check throws', async () => {
+    const warnings = recordWarnings();
+    let checks = 0;
+    await register(client, 'api', INSTANCE, { check: () => ++checks > 1 && Promise.reject(new Error(`no ${checks}`)) });
+    await pass();
+    expect([checks > 2, warnings]).toEqual([true, [expect.stringMatching(/^KONTIKI_CHECK_FAILED.*api\/a:1.*no 2/)]]);
   });
 
   it.each([false, 0, null, '', undefined])('fails its check only by false: %s', async (result) => {

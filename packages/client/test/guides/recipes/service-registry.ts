@@ -1,6 +1,8 @@
 import { discover, register } from '@kontiki/client/recipes';
 import { client } from '../client.js';
 
-await using _listed = await register(client, 'users', { address: '10.0.0.1:80', metadata: { zone: 'eu' } });
+const instance = { address: '10.0.0.1:80', metadata: { zone: 'eu' } };
+const check = () => process.memoryUsage.rss() < 8e9;
+await using _listed = await register(client, 'users', instance, { check, every: '2s', ttl: '10s' });
 await using users = await discover(client, 'users', { recover: true });
 for (const { value } of users.values()) console.log(value.address, value.metadata);
