@@ -1,4 +1,5 @@
-import * as library from '@kontiki/client';
+import { type Client, createClient } from '@kontiki/client';
+import * as internal from '@kontiki/client/internal';
 import { election, lock } from '@kontiki/client/recipes';
 import { ManualClock, type MemoryEtcd, memoryEtcd } from '@kontiki/client/testing';
 import { pause } from '@kontiki/std';
@@ -7,16 +8,14 @@ import { type Ran, type RunOptions, runInProcess } from './in-process.js';
 
 let clock: ManualClock;
 let etcd: MemoryEtcd;
-let client: library.Client;
-
-const { createClient } = library;
+let client: Client;
 
 beforeEach(() => {
   clock = new ManualClock();
   etcd = memoryEtcd({ clock });
-  const spy = vi.spyOn(library, 'createClient');
+  const spy = vi.spyOn(internal, 'createClientWithSetting');
   spy.mockImplementation((options) => createClient({ ...options, clock, transport: etcd.connect }));
-  client = library.createClient({ endpoints: 'memory' });
+  client = createClient({ endpoints: 'memory', clock, transport: etcd.connect });
   return () => spy.mockRestore();
 });
 afterEach(() => client.close().then(() => etcd.close()));
@@ -88,6 +87,13 @@ it('waits for a server for longer than the TTL', async () => {
   etcd.faults.heal();
   await clock.advance(60_000);
   expect(holder.result?.code).toBe(0);
+});
+
+it('asks for another lease if the connection breaks before the first one is confirmed', async () => {
+  etcd.faults.loseAnswers(1, { method: 'LeaseGrant' });
+  const holder = await start('lock job --ttl=5 work');
+  await clock.advance(60_000);
+  expect([holder.result?.code, await client.leases.list()]).toEqual([0, []]);
 });
 
 it('waits for every older key below the name, as etcdctl does, also across a compaction', async () => {

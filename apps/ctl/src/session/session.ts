@@ -42,6 +42,8 @@ export interface CallOptions {
   /** Default: any. */
   readonly endpoint?: string;
   readonly signal?: AbortSignal;
+  /** Whether the call is sent again if its response is lost. Default: only reads are. */
+  readonly isRepeatable?: boolean;
 }
 
 /** A connection to the cluster, for calls with the messages of `@kontiki/proto`. */
@@ -73,7 +75,7 @@ export class Session implements AsyncDisposable {
   async call<Request, Response>(
     method: MethodDefinition<Request, Response>,
     request: DeepPartial<Request>,
-    { timeoutMs = FOREVER_MS, endpoint, signal }: CallOptions = {},
+    { timeoutMs = FOREVER_MS, endpoint, signal, isRepeatable = READS.has(method.path) }: CallOptions = {},
   ): Promise<Response> {
     const message = method.requestType.encode(method.requestType.create(request)).finish();
     const { maxRequestBytes, maxResponseBytes } = this.settings;
@@ -83,7 +85,7 @@ export class Session implements AsyncDisposable {
     let response: Uint8Array;
     try {
       const options = { timeout: Math.max(timeoutMs, 1), endpoint, signal };
-      response = await this.client.call({ path: method.path, isRepeatable: READS.has(method.path) }, message, options);
+      response = await this.client.call({ path: method.path, isRepeatable }, message, options);
     } catch (error) {
       throw this.failure(error, method.path);
     }

@@ -40,7 +40,9 @@ export async function whileHolding(
     if (isEtcdError(error, 'LEASE_LOST')) throw new Exit(ExitCode.Error, 'mutex: session is expired');
     return exitWith()(error instanceof CallError ? error : session.failure(error, txn.path));
   };
-  const { ID } = await session.call(leaseGrant, { TTL: ttlSeconds }, { signal: interrupted }).catch(fail);
+  // A lease that was granted without a response has no keys, and expires.
+  const options = { signal: interrupted, isRepeatable: true };
+  const { ID } = await session.call(leaseGrant, { TTL: ttlSeconds }, options).catch(fail);
   const lease = await unlessAborted(keepAlive(client.connection, ID, { marginMs }), interrupted).catch(fail);
   const lost = lease.signal;
   const warn = (): void => log.warn('the lease is lost', { error: (lost.reason as Error).message });
