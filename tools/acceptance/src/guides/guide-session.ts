@@ -23,6 +23,8 @@ const REFUSED: readonly (readonly [RegExp, string])[] = [
 ];
 /** `[1]+  Terminated  …`: on a terminal, bash prints this at another time. */
 const JOB_NOTICE = /^(?:\[\d+\][-+ ]|.*: line \d+: +\d+) +(?:Done|Exit|Killed|Terminated)\b.*\n/gm;
+/** What the substitute for `ssh` puts before a path. */
+const MACHINE_FOLDER = /\/machines\/[\d.]+(?=\/(?:etc|var)\/)/g;
 
 /** A bash session in which the steps of a guide are run. Its output is collected as on a terminal. */
 export class GuideSession {
@@ -144,7 +146,8 @@ export class GuideSession {
   }
 
   #output(): string {
-    return this.#sandbox.delocalize(readFileSync(this.#file('terminal'), 'utf8')).replace(JOB_NOTICE, '');
+    const output = this.#sandbox.delocalize(readFileSync(this.#file('terminal'), 'utf8'));
+    return output.replace(JOB_NOTICE, '').replace(MACHINE_FOLDER, '');
   }
 
   #file(name: string): string {

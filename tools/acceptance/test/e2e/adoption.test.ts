@@ -75,5 +75,5 @@ it.skipIf(!isPossible)('a folder without deploy.yml gets a backup', async () => 
   expect(await rig.run(strictly(founding))).toContain('see docs/guides/back-up-and-restore.md');
 
   const block = new Runbook('docs/guides/back-up-and-restore.md#add-a-backup').block('deploy.yml');
-  expect(await rig.run(strictly(`. cluster/admin/env\n${block}`))).toMatch(/is sound[^]*backup.key decrypts/);
+  expect(await rig.run(strictly(`. cluster/admin/env\n${block}`))).toMatch(/is sound.*backup.key decrypts/s);
 });
