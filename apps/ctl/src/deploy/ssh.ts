@@ -61,6 +61,7 @@ export class RemoteShell implements AsyncDisposable {
   readonly #closed: Promise<unknown>;
   #buffer: Buffer = Buffer.alloc(0);
   #errors = '';
+  #hasAsked = false;
   #heartbeat: NodeJS.Timeout | undefined;
   #queue: Promise<unknown> = Promise.resolve();
 
@@ -85,7 +86,8 @@ export class RemoteShell implements AsyncDisposable {
       while (!(await shell.#readLine()).endsWith(READY));
     } catch (cause) {
       if (shell.#ssh.exitCode === SSH_FAILED || shell.#ssh.pid === undefined) throw cause;
-      const remedy = 'Log in as root, or as a user who may run any command with sudo';
+      const remedy =
+        'Check the password. The user must be root, or may run any command with sudo, without `requiretty`';
       throw new Error(`cannot become root on ${machine}: ${(cause as Error).message}\n${remedy}`, { cause });
     }
     shell.#ssh.stdin.write(SERVE);
@@ -166,7 +168,9 @@ export class RemoteShell implements AsyncDisposable {
 
   async #answerSudo(): Promise<void> {
     this.#errors = this.#errors.replace(PASSWORD_PROMPT, '');
-    const password = await this.#options.askPassword(`Password for sudo on ${this.#machine}: `).catch(() => '');
+    const prompt = `${this.#hasAsked ? 'That was wrong. ' : ''}Password for sudo on ${this.#machine}: `;
+    this.#hasAsked = true;
+    const password = await this.#options.askPassword(prompt).catch(() => '');
     if (password === '') this.#ssh.stdin.end();
     else this.#ssh.stdin.write(`${password}\n`);
   }
