@@ -15,9 +15,10 @@ afterEach(() => {
   bench[Symbol.dispose]();
 });
 
-const init = (flags) => bench.ctl(`cluster init --dir @/cluster m1=10.0.0.1 m2=10.0.0.2 m3=10.0.0.3 ${flags}`.trim());
+const init = (flags: string) =>
+  bench.ctl(`cluster init --dir @/cluster m1=10.0.0.1 m2=10.0.0.2 m3=10.0.0.3 ${flags}`.trim());
 const wanted = async () => readWanted(await ClusterFolder.open(bench.at('cluster')), async () => undefined);
-const variables = async () => (await wanted()).services.at(-1).files.get(BACKUP_VARIABLES).toString();
+const variables = async () => (await wanted()).services.at(-1)!.files.get(BACKUP_VARIABLES)!.toString();
 
 it.each([
   ['', '', ''],
@@ -25,7 +26,7 @@ it.each([
   ['--backup-machine 10.0.0.9 --no-compaction', '', 'm1.audit.log'],
 ])('init "%s" sets the compaction "%s" and the audit log "%s"', async (flags, retention, log) => {
   await init(flags);
-  const config = configOf((await wanted()).services[0]);
+  const config = configOf((await wanted()).services[0]!);
   expect(['auto-compaction-retention', 'audit-log'].map((key) => settingOf(config, key))).toEqual([retention, log]);
 });
 
@@ -37,7 +38,7 @@ it('generates a key once, hides the folder from git, and sends no secret of the 
   expect(bench.read('cluster/.gitignore')).toMatch(/^\*$/m);
   expect(await variables()).toContain(`--recipient=${(await ageDecryptor('', key)).recipients[0]}`);
   const { services } = await wanted();
-  expect(services.at(-1).machine).toBe('10.0.0.2');
+  expect(services.at(-1)!.machine).toBe('10.0.0.2');
   const sent = services.flatMap(({ files }) => [...files.values()]).join();
   for (const file of ['backup.key', 'ca/1/ca.key', 'admin/client.key']) {
     expect(sent).not.toContain(bench.read(`cluster/${file}`).split('\n')[1]);

@@ -1,19 +1,11 @@
 import fc from 'fast-check';
-import { beforeAll, describe, expect, it } from 'vitest';
-import { Authority } from '../../src/certificates/authority.js';
-import { type Chain, pemOf } from '../../src/certificates/chain.js';
-import { describeStep } from '../../src/deploy/describe.js';
-import { BACKUP_HOME, BACKUP_VARIABLES, hashOf } from '../../src/deploy/model.js';
-import { planDeployment } from '../../src/deploy/plan.js';
+import { describe, expect, it } from 'vitest';
+import { pemOf } from '../../src/certificates/chain.js';
+import { BACKUP_VARIABLES, hashOf, type PackageFacts } from '../../src/deploy/model.js';
+import type { Step } from '../../src/deploy/plan.js';
+import { ca, configOf, otherCa, plan, type World, world } from './world.js';
 
-let ca: Chain;
-let otherCa: Chain;
-beforeAll(async () => {
-  const create = async () => (await Authority.create({ renewal: '', warn() {} })).chain;
-  [ca, otherCa] = [await create(), await create()];
-});
-
-const NEWER = {
+const NEWER: PackageFacts = {
   name: 'kontiki',
   version: '2',
   architecture: 'amd64',
@@ -22,96 +14,14 @@ const NEWER = {
   change: 'install',
   shadows: [],
 };
-const peerUrl = (i) => `https://10.0.0.${i}:2380`;
-const configOf = (i, state = 'existing', more = '') =>
-  `name: m${i}\ndata-dir: m${i}.data\ninitial-advertise-peer-urls: ${peerUrl(i)}\ninitial-cluster-state: ${state}\n${more}`;
-
-/** A healthy cluster that matches its folder, with m1 as the leader. Tests change the folder, the machines or the list. */
-function world(size = 3) {
-  const numbers = Array.from({ length: size }, (_, i) => i + 1);
-  const memberFiles = (i) => ({ 'config.yml': configOf(i), 'ca.crt': pemOf(ca), 'member.crt': 'c', 'member.key': 'k' });
-  const folder = {
-    ...Object.fromEntries(numbers.map((i) => [`m${i}`, memberFiles(i)])),
-    backup: { 'ca.crt': pemOf(ca), 'client.crt': 'c', [BACKUP_VARIABLES]: 'v' },
-  };
-  const machines = Object.fromEntries(
-    Object.entries(folder).map(([name, files], i) => [
-      name,
-      {
-        ...{
-          state: 'active',
-          invocation: 'p1',
-          isReady: name !== 'backup',
-          missing: [],
-          dataDirectories: [],
-          device: '1',
-        },
-        files: { ...files },
-        record: { deployment: 'd1', stage: 'founded', files: { ...files } },
-        configFile: `${name}/config.yml`,
-        data: name === 'backup' ? undefined : { clusterId: 7n, nodeId: BigInt(i + 1) },
-      },
-    ]),
-  );
-  const members = numbers.map((i) => ({ id: BigInt(i), peerUrls: [peerUrl(i)], hasStarted: true, isLearner: false }));
-  const cluster = { id: 7n, leader: 1n, members, isAuthEnabled: true, users: ['backup', 'root'] };
-  const each = (change) => {
-    for (const i of numbers) change(machines[`m${i}`], folder[`m${i}`], i);
-  };
-  return { numbers, folder, machines, cluster, each, backupMachine: '10.0.0.9', stored: {}, renewed: {} };
-}
-
-function plan(w, options = {}) {
-  const directoryOf = (name) => (name === 'backup' ? BACKUP_HOME : `/var/lib/kontiki/${name}`);
-  const byPath = (name, files, convert) =>
-    Object.entries(files).map(([file, text]) => [
-      file.startsWith('/') ? file : `${directoryOf(name)}/${file}`,
-      convert(text),
-    ]);
-  const services = Object.entries(w.folder).map(([name, files]) => ({
-    ...{ name, directory: directoryOf(name), source: `cluster/${name}`, dataDirectory: '/data' },
-    role: name === 'backup' ? 'backup' : 'member',
-    machine: name === 'backup' ? w.backupMachine : `10.0.0.${name.slice(1)}`,
-    files: new Map(byPath(name, files, Buffer.from)),
-    storedConfig: w.stored[name] ?? files['config.yml'],
-    renewedHash: w.renewed[name],
-  }));
-  const facts = Object.entries(w.machines).map(([name, { files, record, ...rest }]) => [
-    name,
-    {
-      ...rest,
-      hashes: new Map(byPath(name, files, hashOf)),
-      texts: new Map(byPath(name, files, String)),
-      record: record && { ...record, files: Object.fromEntries(byPath(name, record.files, (text) => [hashOf(text)])) },
-    },
-  ]);
-  const members = w.numbers.map((i) => ({ name: `m${i}`, peerUrl: peerUrl(i), clientUrl: '' }));
-  const wanted = {
-    members,
-    services,
-    backupUser: 'backup',
-    authorities: ca,
-    deployments: ['d1'],
-    command: (words) => words,
-  };
-  const ready = new Set(facts.filter(([, { isReady }]) => isReady).map(([name]) => name));
-  const result = planDeployment(
-    wanted,
-    { facts: new Map(facts), ready, cluster: w.cluster },
-    { start: [], ...options },
-  );
-  const lines = result.steps.map((step) => describeStep(step).replace(/ on [\d.]+/, ''));
-  return { ...result, lines, refusal: result.refusals.join('\n') };
-}
-
-const STOPPED = { state: 'stopped', isReady: false };
+const STOPPED = { state: 'stopped', isReady: false } as const;
 const BLANK = { ...STOPPED, files: {}, record: undefined, data: undefined, configFile: '' };
-const stop = (w) => {
+const stop = (w: World) => {
   w.each((machine) => Object.assign(machine, STOPPED));
   w.cluster = undefined;
   return w;
 };
-const changeSetting = (w, line = 'max-learners: 2\n') => {
+const changeSetting = (w: World, line = 'max-learners: 2\n') => {
   w.each((_, files) => {
     files['config.yml'] += line;
   });
@@ -125,7 +35,7 @@ function unfounded() {
   });
   return w;
 }
-const restartsOf = ({ lines }) => lines.filter((line) => line.endsWith('restart'));
+const restartsOf = ({ lines }: { lines: string[] }) => lines.filter((line) => line.endsWith('restart'));
 
 it('does nothing if the machines match', () => {
   expect(plan(world())).toMatchObject({ steps: [], refusals: [], left: [], warnings: [] });
@@ -139,15 +49,15 @@ describe('founding', () => {
       ...['m1: copy config.yml', 'm2: copy config.yml', 'm3: copy config.yml'],
       ...['backup: copy ca.crt, client.crt, kontiki-backup', 'backup: start, and verify'],
     ]);
-    expect(String([...steps[6].files.values()])).toBe(configOf(1));
+    expect(steps[6]).toMatchObject({ files: new Map([['/var/lib/kontiki/m1/config.yml', Buffer.from(configOf(1))]]) });
   });
 
   it.each([
-    ['the folder', (w) => Object.assign(w.folder.m2, { 'config.yml': configOf(2) })],
-    ["a member's record", (w) => Object.assign(w.machines.m2, { record: world().machines.m2.record })],
-    ["the backup's record", (w) => Object.assign(w.machines.backup, { record: world().machines.backup.record })],
-    ['a config.yml on a machine', (w) => Object.assign(w.machines.m2, { files: world().machines.m2.files })],
-    ['the data of one member', (w) => Object.assign(w.machines.m2, { files: w.folder.m2, data: {} })],
+    ['the folder', (w: World) => Object.assign(w.folder.m2, { 'config.yml': configOf(2) })],
+    ["a member's record", (w: World) => Object.assign(w.machines.m2, { record: world().machines.m2.record })],
+    ["the backup's record", (w: World) => Object.assign(w.machines.backup, { record: world().machines.backup.record })],
+    ['a config.yml on a machine', (w: World) => Object.assign(w.machines.m2, { files: world().machines.m2.files })],
+    ['the data of one member', (w: World) => Object.assign(w.machines.m2, { files: w.folder.m2, data: {} })],
   ])('does not happen again if %s shows it', (_, show) => {
     const w = unfounded();
     show(w);
@@ -160,7 +70,7 @@ describe('founding', () => {
     const w = world();
     Object.assign(w.machines.m3, BLANK, { dataDirectories: ['/var/lib/kontiki/m3.damaged'] });
     expect(plan(w, { start: ['m3'] }).refusal).toContain('lose-a-member.md');
-    Object.assign(w.cluster.members[2], { hasStarted: false, isLearner: true });
+    Object.assign(w.cluster!.members[2]!, { hasStarted: false, isLearner: true });
     expect(plan(w).lines.at(-1)).toBe('start m3');
     w.machines.m3 = { ...world().machines.m3, ...STOPPED, data: { clusterId: 7n, nodeId: 99n } };
     expect(plan(w).refusal).toContain('data of a removed member');
@@ -168,9 +78,9 @@ describe('founding', () => {
 
   it('enables authentication later only to finish a founding', () => {
     const w = world();
-    w.cluster.isAuthEnabled = false;
+    w.cluster!.isAuthEnabled = false;
     expect(plan(w)).toMatchObject({ lines: [], warnings: [expect.stringContaining('cluster enable-auth')] });
-    w.machines.m2.record.stage = 'founding';
+    w.machines.m2.record!.stage = 'founding';
     expect(plan(w).lines[0]).toBe('enable authentication');
   });
 });
@@ -199,14 +109,14 @@ it("refuses data under another CA, except to give a lost folder's cluster new fi
 
 it('refuses a list of members that the cluster does not have', () => {
   const w = world();
-  w.cluster.members.pop();
+  w.cluster!.members.pop();
   expect(plan(w).refusal).toContain('cluster sync');
 });
 
 describe('files that the folder does not know', () => {
   it('refuses those of an unknown deployment, unless they are the same', () => {
     const w = world();
-    w.machines.m2.record.deployment = 'd2';
+    w.machines.m2.record!.deployment = 'd2';
     expect(plan(w)).toMatchObject({ steps: [], refusals: [] });
     w.folder.m2['member.key'] = 'leaked';
     expect(plan(w).refusal).toMatch(/does not know[\s\S]*cat \S+member.key > cluster\/m2\/member.key/);
@@ -226,7 +136,7 @@ describe('files that the folder does not know', () => {
     w.machines.m2.files['member.crt'] = 'renewed';
     w.folder.m2['member.crt'] = 'renewed again';
     expect(plan(w).refusal).toContain('not deployed from this folder');
-    w.renewed.m2 = hashOf(`${pemOf(ca)}renewed`);
+    w.renewed['m2'] = hashOf(`${pemOf(ca)}renewed`);
     expect(plan(w).lines).toEqual(['m2: copy member.crt']);
   });
 
@@ -264,15 +174,17 @@ describe('dangerous settings', () => {
     w.machines.m1.files['config.yml'] += 'force-new-cluster: true\n';
     expect(plan(w, { overwrites: true }).refusal).toContain('force-new-cluster');
     w.folder.m1['config.yml'] += 'force-new-cluster: true\n';
-    delete w.machines.m1;
+    w.unreachable.add('m1');
     expect(plan(w).refusal).toContain('force-new-cluster');
   });
 
   it('never keeps such a file for a rollback, and needs no restart to remove the line', () => {
     const w = world();
-    w.machines.m1.files['config.yml'] = w.machines.m1.record.files['config.yml'] += 'force-new-cluster: true\n';
-    expect(plan(w, { filesOnly: ['m1'] }).steps[0].pending).toBeUndefined();
-    expect(plan(changeSetting(w), { filesOnly: ['m1'] }).steps[0].pending).toEqual({ previousConfig: undefined });
+    w.machines.m1.files['config.yml'] = w.machines.m1.record!.files['config.yml'] += 'force-new-cluster: true\n';
+    expect(plan(w, { filesOnly: ['m1'] }).steps[0]).toHaveProperty('pending', undefined);
+    expect(plan(changeSetting(w), { filesOnly: ['m1'] }).steps[0]).toHaveProperty('pending', {
+      previousConfig: undefined,
+    });
   });
 });
 
@@ -302,8 +214,8 @@ describe('restarts', () => {
 
   it('are resumed, beginning with a member that has failed, unless the operator has made them', () => {
     const w = world();
-    w.machines.m2.record.pending = {};
-    w.machines.m3.record.pending = { invocation: 'p0' };
+    w.machines.m2.record!.pending = {};
+    w.machines.m3.record!.pending = { invocation: 'p0' };
     expect(restartsOf(plan(w))).toEqual(['m2: restart']);
     w.machines.m3.isReady = false;
     expect(restartsOf(plan(w))).toEqual(['m3: restart', 'm2: restart']);
@@ -311,7 +223,7 @@ describe('restarts', () => {
 
   it('continue beside an unreachable machine, which is left', () => {
     const w = changeSetting(world(5));
-    delete w.machines.m4;
+    w.unreachable.add('m4');
     expect(restartsOf(plan(w))).toHaveLength(4);
     expect(plan(w).left).toEqual([expect.stringContaining('10.0.0.4 is unreachable')]);
   });
@@ -356,39 +268,44 @@ it('keeps a quorum, starts only what may start, and leaves nothing unreported, i
         members.map((each, i) => [`m${i + 1}`, { ...each, isLearner: each.isLearner || each.state === 'added' }]),
       );
       for (const [i, [name, { state, change, isLearner }]] of Object.entries(model).entries()) {
-        const machine = w.machines[name];
-        Object.assign(w.cluster.members[i], { isLearner, hasStarted: state !== 'added' });
-        if (change === 'setting') w.folder[name]['config.yml'] += 'max-learners: 2\n';
+        const machine = w.machines[name]!;
+        Object.assign(w.cluster!.members[i]!, { isLearner, hasStarted: state !== 'added' });
+        if (change === 'setting') w.folder[name]!['config.yml'] += 'max-learners: 2\n';
         if (change === 'package') machine.package = NEWER;
-        if (change === 'pending') machine.record.pending = {};
-        Object.assign(machine, { unready: { isReady: false }, stopped: STOPPED, wiped: BLANK, added: BLANK }[state]);
-        if (state === 'unreachable') delete w.machines[name];
+        if (change === 'pending') machine.record!.pending = {};
+        const states = { ready: {}, unready: { isReady: false }, stopped: STOPPED, wiped: BLANK, added: BLANK };
+        if (state !== 'unreachable') Object.assign(machine, states[state]);
+        if (state === 'unreachable') w.unreachable.add(name);
       }
       const voters = Object.values(model).filter(({ isLearner }) => !isLearner);
-      const hasQuorum = (without) =>
+      const hasQuorum = (without?: object) =>
         voters.filter((each) => each !== without && each.state === 'ready').length > voters.length / 2;
       fc.pre(hasQuorum());
-      const named = Object.keys(model).filter((name) => model[name].isNamed);
+      const named = Object.keys(model).filter((name) => model[name]!.isNamed);
       const { steps, refusals, left } = plan(w, isFilesOnly ? { filesOnly: named } : { start: named });
       if (refusals.length > 0 || isFilesOnly) {
-        const isAllowed = ({ kind, service }) =>
-          refusals.length === 0 && /copy|install/.test(kind) && named.includes(service.name);
+        const isAllowed = (step: Step) =>
+          refusals.length === 0 &&
+          (step.kind === 'copy' || step.kind === 'install') &&
+          named.includes(step.service.name);
         expect(steps.filter((step) => !isAllowed(step))).toEqual([]);
         return;
       }
       for (const step of steps) {
         for (const { name } of step.kind === 'start' ? step.services : []) {
-          expect(model[name].state === 'added' || (model[name].state === 'stopped' && model[name].isNamed)).toBe(true);
-          Object.assign(model[name], { state: 'ready', change: 'none' });
+          expect(model[name]!.state === 'added' || (model[name]!.state === 'stopped' && model[name]!.isNamed)).toBe(
+            true,
+          );
+          Object.assign(model[name]!, { state: 'ready', change: 'none' });
         }
         if (step.kind !== 'restart') continue;
-        const restarted = model[step.service.name];
+        const restarted = model[step.service.name]!;
         expect(['ready', 'unready']).toContain(restarted.state);
         expect(hasQuorum(restarted)).toBe(true);
         Object.assign(restarted, { state: 'ready', change: 'none' });
       }
       const unfinished = Object.keys(model).filter(
-        (name) => model[name].state !== 'ready' || model[name].change !== 'none',
+        (name) => model[name]!.state !== 'ready' || model[name]!.change !== 'none',
       );
       expect(left.map((line) => line.split(' ')[0]).sort()).toEqual(unfinished);
     },

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { connect, createServer } from 'node:net';
+import { type AddressInfo, connect, createServer } from 'node:net';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { RemoteShell, UnreachableError } from '../../src/deploy/ssh.js';
 import { Workbench } from '../certificates/workbench.js';
@@ -23,7 +23,7 @@ const PROGRAMS = {
 
 describe.skipIf(!canUnshare)('a remote shell', () => {
   let bench: Workbench;
-  const open = (passwords, machine = 'm1') =>
+  const open = (passwords: string[], machine = 'm1') =>
     RemoteShell.open(machine, {
       user: '',
       controlPath: bench.at('100%'),
@@ -57,9 +57,9 @@ describe.skipIf(!canUnshare)('a remote shell', () => {
   it('relays a connection until the server closes it', async () => {
     await using shell = await open(['secret']);
     const server = createServer((socket) => socket.once('data', (data) => socket.end(`${data} back`)));
-    const relay = createServer((socket) => shell.relay(socket, '127.0.0.1', server.address().port));
+    const relay = createServer((socket) => shell.relay(socket, '127.0.0.1', (server.address() as AddressInfo).port));
     for (const each of [server, relay]) await once(each.listen(0, '127.0.0.1').unref(), 'listening');
-    const client = connect(relay.address().port, '127.0.0.1');
+    const client = connect((relay.address() as AddressInfo).port, '127.0.0.1');
     client.write('there and');
     expect(Buffer.concat(await client.toArray()).toString()).toBe('there and back');
     for (const each of [server, relay]) each.close();

@@ -29,9 +29,9 @@ writer=$!`;
 
 describe.skipIf(!canCreateMachines())('cluster deploy', () => {
   let rig: DeployedMachines;
-  const setQuota = (bytes) =>
+  const setQuota = (bytes: number) =>
     `sed -i 's/^#\\? \\?quota-backend-bytes:.*/quota-backend-bytes: ${bytes}/' ${DIR}/settings.yml`;
-  const configOn = (i) => readFileSync(rig.on(`10.0.0.${i}`, `var/lib/kontiki/m${i}/config.yml`), 'utf8');
+  const configOn = (i: number) => readFileSync(rig.on(`10.0.0.${i}`, `var/lib/kontiki/m${i}/config.yml`), 'utf8');
   beforeAll(async () => {
     rig = await DeployedMachines.create();
     await rig.run(INTERRUPTED);
@@ -117,7 +117,7 @@ describe.skipIf(!canCreateMachines())('cluster deploy', () => {
 
   it('refuses a file that was edited on a machine, which the printed command adopts', async () => {
     await rig.run(`ssh 10.0.0.2 'echo >> /var/lib/kontiki/m2/ca.crt'`);
-    const [fetch] = /^ {2}ssh .*/m.exec(await rig.run(DEPLOY, 1));
+    const [fetch] = /^ {2}ssh .*/m.exec(await rig.run(DEPLOY, 1))!;
     await rig.run(`${fetch} && ${DEPLOY}`);
   });
 

@@ -10,8 +10,8 @@ export const MACHINES = ['10.0.0.1', '10.0.0.2', '10.0.0.3', '10.0.0.9'];
 
 /** An operator's shell, with the four machines of the guides. */
 export class DeployedMachines {
-  #sandbox;
-  #session;
+  #sandbox!: Sandbox;
+  #session!: GuideSession;
 
   static async create() {
     const rig = new DeployedMachines();
@@ -20,21 +20,21 @@ export class DeployedMachines {
     return rig;
   }
 
-  at(name) {
+  at(name: string) {
     return join(this.#sandbox.directory, name);
   }
 
   /** A file of a machine. */
-  on(machine, path) {
+  on(machine: string, path: string) {
     return join(this.#sandbox.directory, '..', 'machines', machine, path);
   }
 
-  writePackage(name, options) {
+  writePackage(name: string, options: Parameters<typeof writePackage>[1]) {
     writePackage(this.at(name), options);
   }
 
   /** Runs commands in the shell, which keeps its variables. */
-  async try(script) {
+  async try(script: string) {
     const [output, status] = [this.at('output'), this.at('status')];
     writeFileSync(this.at('script'), this.#sandbox.localize(script));
     const commands = ['. ~/script > ~/output 2>&1; echo $? > ~/status'];
@@ -42,7 +42,7 @@ export class DeployedMachines {
     return { code: Number(readFileSync(status, 'utf8')), text: this.#sandbox.delocalize(readFileSync(output, 'utf8')) };
   }
 
-  async run(script, expectedCode = 0) {
+  async run(script: string, expectedCode = 0) {
     const { code, text } = await this.try(script);
     expect(code, `${script}\n${text}`).toBe(expectedCode);
     return text;
