@@ -2,9 +2,18 @@ import { readFileSync } from 'node:fs';
 
 const FUNCTIONS = readFileSync(new URL('leaked-credential-checks.sh', import.meta.url), 'utf8');
 
+/** After the set-up, whose `doctor` would report the different settings. */
+const WITH_JWT = `openssl rand -hex 32 > jwt.key
+for i in 2 3; do
+  cp jwt.key cluster/m$i
+  echo "auth-token: jwt,sign-method=HS256,priv-key=m$i/jwt.key,ttl=1h" >> cluster/m$i/config.yml
+done
+kontikictl cluster deploy`;
+
 /** Commands that run before each heading: they check the previous section, and leak the credential of the next. */
 const BEFORE: Readonly<Record<string, string>> = {
   'A password': `${FUNCTIONS}
+${WITH_JWT}
 kontikictl cert issue app --no-login
 kontikictl user grant-role ann root
 old_password=$password
@@ -41,16 +50,8 @@ try_certificate cluster/app 'HTTP/\\S+ 200'
 for each in alice alice2; do shows hello read_as cluster/$each; done`,
 };
 
-const WITH_JWT = `openssl rand -hex 32 > jwt.key
-for i in 2 3; do
-  cp jwt.key cluster/m$i
-  echo "auth-token: jwt,sign-method=HS256,priv-key=m$i/jwt.key,ttl=1h" >> cluster/m$i/config.yml
-done
-`;
-
 /** Adds checks to leaked-credential.md, and JWTs to the cluster that it continues. */
 export function withRevocationChecks(markdown: string, name: string): string {
-  if (name === 'set-up-a-cluster.md') return insertBefore(markdown, 'kontikictl cluster deploy --package', WITH_JWT);
   if (name !== 'leaked-credential.md') return markdown;
   return Object.entries(BEFORE).reduce(
     (text, [heading, commands]) => insertBefore(text, `## ${heading}\n`, `\`\`\`sh\n${commands}\n\`\`\`\n\n`),
