@@ -32,7 +32,7 @@ cp -r cluster/admin old-admin; hold_connection old-admin 2379
 shows hello cat watch-alice`,
 
   'The key of a member': `shows 'permission denied' read_as old-alice
-shows canceled cat watch-alice
+shows 'invalid auth token' cat watch-alice
 shows hello read_as cluster/alice2
 shows 'would log in again' kontikictl cert issue alice --role readers
 copy_member old-member; hold_connection old-member 2380`,
