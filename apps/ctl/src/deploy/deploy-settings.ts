@@ -10,6 +10,7 @@ import { BACKUP_HOME, MEMBER_HOME } from './model.js';
 
 const DEFAULT_DESTINATION = '/var/lib/kontiki-backup';
 const DEFAULT_METRICS = '127.0.0.1:2382';
+const HOUR_MS = 3_600_000;
 const KEYS = ['machine', 'to', 'recipient', 'keep', 'metrics', 'variables', 'client', 'flags'] as const;
 /** The unit of the backup cannot write there, or sees a temporary directory. */
 const CLOSED = ['/boot', '/dev', '/etc', '/home', '/root', '/run', '/tmp', '/usr', '/var/tmp', MEMBER_HOME];
@@ -80,7 +81,9 @@ function checkBackup({ machine, to, recipients, keep, metrics, variables, flags 
   if (machine === '') throw new Error('backup-machine is missing: name a member, or a host that ssh can reach');
   parseHost(machine.replace(/^\w[\w.-]*@/, ''));
   if (recipients.length === 0) throw new Error('backup-recipient is missing: `age-keygen` creates a key');
-  if (parseLongDuration(keep) === undefined) throw new Error(`backup-keep must be a time such as 7d, not ${keep}`);
+  // 7m are minutes, and would prune nearly everything.
+  if ((parseLongDuration(keep) ?? 0) < HOUR_MS)
+    throw new Error(`backup-keep must be at least 1h, as in 7d, not ${keep}`);
   if (!/:\d+$/.test(metrics)) throw new Error(`backup-metrics must be an address such as ${DEFAULT_METRICS}`);
   const word = flags.find((flag) => !flag.startsWith('--'));
   if (word !== undefined)

@@ -5,7 +5,7 @@ import { X509Certificate } from 'node:crypto';
 import { posix } from 'node:path';
 import { type Chain, isSameAuthority } from '../certificates/chain.js';
 import { differences } from './member-config.js';
-import { configOf, configPathOf, type Facts, hashOf, type Service } from './model.js';
+import { BACKUP_VARIABLES, configOf, configPathOf, type Facts, hashOf, type Service } from './model.js';
 
 /** Members and the backup read these again for each connection. */
 const RELOADED = /^(?:ca\.crt|(?:member|client)\.(?:crt|key))$/;
@@ -36,17 +36,18 @@ export function unknownFiles(service: Service, facts: Facts, deployments: readon
 export function needsRestart(service: Service, facts: Facts): boolean {
   const { record, hashes, texts } = facts;
   const changed = [...changedFiles(service, facts).keys()];
+  const wasEdited = (path: string): boolean =>
+    record !== undefined && !record.files[path]?.includes(hashes.get(path) ?? '');
   // The backup keeps one connection open.
-  if (service.role === 'backup') return changed.length > 0;
+  if (service.role === 'backup') return changed.length > 0 || wasEdited(BACKUP_VARIABLES);
   const [configPath, caPath] = [configPathOf(service), `${service.directory}/ca.crt`];
   const [before, after] = [texts.get(configPath) ?? '', configOf(service)];
   // That setting has had its effect at the start.
   const settings = differences(before, after).filter(({ key }) => key !== 'force-new-cluster');
-  const wasEdited = record !== undefined && !record.files[configPath]?.includes(hashes.get(configPath) ?? '');
   const trusted = certificatesIn(service.files.get(caPath)?.toString());
   return (
     settings.length > 0 ||
-    wasEdited ||
+    wasEdited(configPath) ||
     changed.some((path) => path !== configPath && !RELOADED.test(posix.basename(path))) ||
     // Connections of a removed CA would stay open.
     certificatesIn(texts.get(caPath)).some((ca) => !trusted.some((each) => isSameAuthority(ca, each)))

@@ -168,7 +168,7 @@ class Planner {
       else if (this.#restarts.has(service.name) || isRestartPending(target)) {
         if (!options.allowsDowntime && !keepsQuorum(wanted, cluster, ready, service)) {
           this.#refusals.push(
-            `${title} needs a restart, during which the others have no quorum. Repair any failed member first, or add --allow-downtime`,
+            `${title} needs a restart, during which the others have no quorum. ${this.#quorumRemedy(ready)}`,
           );
         }
         this.#steps.push({ kind: 'restart', service });
@@ -181,6 +181,15 @@ class Planner {
     )) {
       this.#warnings.push(`${name} has no subfolder, so it is not deployed, and does not count towards the quorum`);
     }
+  }
+
+  #quorumRemedy(ready: ReadonlySet<string>): string {
+    const { wanted, members } = this.#situation;
+    const stopped = members.filter(({ isRunning }) => !isRunning).map(({ service }) => service.name);
+    const down = wanted.members.map(({ name }) => name).filter((name) => !ready.has(name));
+    if (down.length === 0) return 'To accept that, add --allow-downtime';
+    if (down.every((name) => stopped.includes(name))) return `Add --start ${down.join()}`;
+    return `First repair ${down.join(', ')}, or add --allow-downtime`;
   }
 
   #updateBackup(createsUser: boolean): void {
@@ -217,7 +226,14 @@ class Planner {
       ? this.#restarts.has(service.name) || isRestartPending(target) || facts.state === 'crashed'
       : isFirst || options.start.includes(service.name);
     if (isDue) this.#steps.push({ kind: 'start-backup', service, isFirst });
-    else if (!isRunning) this.#warnings.push(`${title} is stopped. To start it, add --start ${service.name}`);
+    else if (!isRunning) {
+      // With a pending restart, it has failed instead of being stopped on purpose.
+      const list = facts.record?.pending === undefined ? this.#warnings : this.#left;
+      list.push(`${title} is stopped. To start it, add --start ${service.name}`);
+    }
+    if (isFirst && !createsUser) {
+      this.#warnings.push(`${title} is new. If an earlier backup was lost, its restore points are gone`);
+    }
   }
 
   /** Installs the package and copies the files, as far as they differ. */

@@ -39,8 +39,11 @@ const otherCluster: Rule = (
   }
   const ids = new Set(members.flatMap((each) => each.facts.data?.clusterId ?? []));
   if (data.clusterId !== undefined && data.clusterId !== cluster?.id && (cluster !== undefined || ids.size > 1)) {
-    const others = cluster === undefined ? 'not all members have' : 'the running members do not have';
-    return `has data of the cluster ${data.clusterId.toString(16)}, which ${others}. ${remedy}`;
+    const own = `has data of the cluster ${data.clusterId.toString(16)}`;
+    if (cluster !== undefined)
+      return `${own}, and the running members have that of ${cluster.id.toString(16)}. ${remedy}`;
+    const others = members.filter((each) => (each.facts.data?.clusterId ?? data.clusterId) !== data.clusterId);
+    return `${own}, unlike ${others.map(({ title }) => title).join(', ')}. Check the addresses. During a restore, give every member the restored data`;
   }
   // That is how a cluster whose folder was lost gets a new one.
   if (options.filesOnly !== undefined && options.overwrites) return undefined;
@@ -119,7 +122,7 @@ const outdated: Rule = ({ service, facts, config }, { wanted, options }) => {
   );
 };
 
-const lostData: Rule = ({ service, facts: { data }, member }, { options, cluster, isFounded }) => {
+const lostData: Rule = ({ service, facts: { data }, member }, { options, cluster, members, isFounded }) => {
   if (!isFounded || options.filesOnly !== undefined) return undefined;
   // The list of members is outdated, which has its own remedy.
   if (cluster !== undefined && member === undefined) return undefined;
@@ -127,7 +130,8 @@ const lostData: Rule = ({ service, facts: { data }, member }, { options, cluster
     return `still has the data of a removed member. Stop kontikid there, and move ${service.dataDirectory} away`;
   }
   if (data !== undefined || member?.hasStarted === false) return undefined;
-  const guide = cluster === undefined ? 'lose-the-quorum.md' : 'lose-a-member.md';
+  const withoutQuorum = members.some(({ facts }) => facts.data) ? 'lose-the-quorum.md' : 'back-up-and-restore.md';
+  const guide = cluster === undefined ? withoutQuorum : 'lose-a-member.md';
   return `has no data in ${service.dataDirectory}, although the cluster has been founded. Mount its disk. If the data is lost, see docs/guides/${guide}`;
 };
 

@@ -7,7 +7,13 @@ import { readdir, readFile, stat } from 'node:fs/promises';
 import { join, posix, resolve, sep } from 'node:path';
 import { decodeText } from '@kontiki/daemon/flags';
 import { commonNameOf, readCertificates } from '@kontiki/daemon/tls';
-import { BACKUP, type ClusterFolder, DEPLOY_FILE, type Holder } from '../certificates/cluster-folder.js';
+import {
+  BACKUP,
+  type ClusterFolder,
+  DEPLOY_FILE,
+  DEPLOYMENTS_FILE,
+  type Holder,
+} from '../certificates/cluster-folder.js';
 import { replaceFile } from '../certificates/durable-files.js';
 import { readEditedFile } from '../certificates/edited-file.js';
 import { hostOf } from '../certificates/member-address.js';
@@ -24,8 +30,6 @@ import {
 import { settingOf } from './member-config.js';
 import { BACKUP_HOME, BACKUP_VARIABLES, MEMBER_HOME, type Service, type Wanted } from './model.js';
 
-/** One id in each line, oldest first. */
-const DEPLOYMENTS_FILE = 'deployments.txt';
 /** Hidden files, editors' copies, and the instructions. */
 const NOT_COPIED = /(?:^|\/)\.|~$|\.bak$|^README\.txt$/;
 const MAX_FILE_BYTES = 16 * 2 ** 20;

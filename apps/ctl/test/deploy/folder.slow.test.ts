@@ -73,6 +73,12 @@ it.each([
 it('deploy names a misspelled key, and an expired administrator, before it connects', async () => {
   await init('--backup-machine m1');
   vi.stubEnv('PATH', '');
+  const text = bench.read('cluster/deploy.yml');
+  bench.write('cluster/deploy.yml', `${text}backup-flags: [--keep-weekley=8]\n`);
+  expect((await bench.ctl('cluster deploy --dir @/cluster')).stderr).toContain('unknown flag: --keep-weekley');
+  bench.write('cluster/deploy.yml', text.replace('keep: 7d', 'keep: 7m'));
+  expect((await bench.ctl('cluster deploy --dir @/cluster')).stderr).toContain('at least 1h');
+  expect((await bench.ctl('cluster deploy --package a.deb b.deb')).stderr).toContain('--package takes one file');
   bench.write('cluster/deploy.yml', 'backup-machin: m1\n');
   expect((await bench.ctl('cluster deploy --dir @/cluster')).stderr).toContain('cannot have backup-machin:');
   vi.useFakeTimers({ toFake: ['Date'], now: Date.now() + 400 * 86_400_000 });

@@ -107,6 +107,12 @@ it("refuses data under another CA, except to give a lost folder's cluster new fi
   expect(plan(w, { filesOnly: ['m1'], overwrites: true }).lines).toEqual(['m1: copy ca.crt']);
 });
 
+it('names the members whose data differs after a partial restore', () => {
+  const w = stop(world());
+  w.machines.m3.data = { clusterId: 8n };
+  expect(plan(w, { start: ['m1', 'm2', 'm3'] }).refusals[0]).toMatch(/^m1 .* unlike m3 on 10.0.0.3\./);
+});
+
 it('refuses a list of members that the cluster does not have', () => {
   const w = world();
   w.cluster!.members.pop();
@@ -230,6 +236,20 @@ describe('restarts', () => {
 });
 
 describe('the backup', () => {
+  it('is left if it has failed, and restarts for an edit that the folder has adopted', () => {
+    const w = world();
+    w.folder.backup[BACKUP_VARIABLES] = w.machines.backup.files[BACKUP_VARIABLES] = 'edited';
+    expect(plan(w).lines.at(-1)).toBe('backup: start, and verify');
+    Object.assign(w.machines.backup, STOPPED).record!.pending = {};
+    expect(plan(w).left).toEqual([expect.stringContaining('--start backup')]);
+  });
+
+  it('causes a warning if it begins anew for a cluster that exists', () => {
+    const w = world();
+    Object.assign(w.machines.backup, BLANK);
+    expect(plan(w).warnings).toEqual([expect.stringContaining('restore points are gone')]);
+  });
+
   it('gets new endpoints, and stays stopped until it is named', () => {
     const w = world();
     w.folder.backup[BACKUP_VARIABLES] = 'other endpoints';

@@ -138,7 +138,7 @@ describe.skipIf(!canCreateMachines())('cluster deploy', () => {
   it('starts a stopped member or backup only when it is named, and restarts no other meanwhile', async () => {
     await rig.run('ssh 10.0.0.3 systemctl stop kontikid; ssh 10.0.0.9 systemctl stop kontiki-backup');
     expect(await rig.run(DEPLOY, 1)).toMatch(/add --start backup[\s\S]*add --start m3/);
-    expect(await rig.run(`${setQuota(4000000000)}; ${DEPLOY}`, 1)).toContain('the others have no quorum');
+    expect(await rig.run(`${setQuota(4000000000)}; ${DEPLOY}`, 1)).toContain('have no quorum. Add --start m3');
     expect(configOn(1)).toContain('3000000000');
     await rig.run(`${setQuota(3000000000)}; ${DEPLOY} --start m3,backup && kontikictl endpoint health`);
   });

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { rpc } from '@kontiki/proto';
-import { checkNewName } from '../../certificates/cluster-folder.js';
+import { checkNewName, DEPLOYMENTS_FILE } from '../../certificates/cluster-folder.js';
 import { type Bootstrap, configuration, memberFiles, startCommand } from '../../certificates/folder-files.js';
 import { applicationLifetimeMs, recordLifetimes } from '../../certificates/lifetimes.js';
 import { checkMembers, type MemberUrls, parseMember } from '../../certificates/member-address.js';
@@ -45,8 +45,10 @@ export const add: Run = async (invocation) => {
   await recordLifetimes(folder, authority, [[name, validMs]]);
   await folder.setMembers([...existing, member]);
   await folder.createFolder(name, files);
-  host.stdout.write(`Added ${name} as a learner. Copy its folder, and start the member beside the folder:
-   ${folder.at(name)} to ${member.hosts[0]}: ${startCommand(name)}
+  const start = existsSync(folder.at(DEPLOYMENTS_FILE))
+    ? `To start it, run this with the package that the others have: ${folder.command('cluster deploy --package FILE')}`
+    : `Copy its folder, and start the member beside the folder:\n   ${folder.at(name)} to ${member.hosts[0]}: ${startCommand(name)}`;
+  host.stdout.write(`Added ${name} as a learner. ${start}
 Kontiki promotes it when it has kept up for a minute. With etcd: kontikictl member promote ${added.ID.toString(16)}
 `);
   for (const note of notes) host.stdout.write(`${note}\n`);

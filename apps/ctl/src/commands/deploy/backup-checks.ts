@@ -1,17 +1,30 @@
 /*
- * The checks with which a deployment ends: the backup service records, and the operator's key opens its files.
+ * A deployment's checks of the backup: its flags are valid, it records, and the operator's key opens its files.
  */
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { decodeSecret } from '@kontiki/daemon/flags';
 import { ageDecryptor } from '../../backup/storage/age.js';
-import { BACKUP_KEY_FILE, type ClusterFolder, shellWord } from '../../certificates/cluster-folder.js';
+import { BACKUP_KEY_FILE, type ClusterFolder, DEPLOY_FILE, shellWord } from '../../certificates/cluster-folder.js';
+import { nameOf } from '../../command-line/command.js';
+import { Flags } from '../../command-line/flag.js';
+import { parseArguments } from '../../command-line/parse.js';
 import { type BackupCommand, type BackupSettings, isBucket } from '../../deploy/deploy-settings.js';
 import { AS_SERVICE } from '../../deploy/machine.js';
 import type { RemoteShell } from '../../deploy/ssh.js';
+import { backupCommand } from '../backup/definition.js';
+import { GLOBAL_FLAGS } from '../global-flags.js';
 
 /** More than the header and the first authenticated chunk of an age file. */
 const FRONT_BYTES = 256 * 1024;
+
+/** A flag that the service does not know would stop a working backup. @throws Error */
+export function checkBackupFlags(folder: ClusterFolder, { serviceFlags }: BackupCommand): void {
+  const run = backupCommand.commands!.find((command) => nameOf(command) === 'run')!;
+  const parsed = parseArguments(serviceFlags, new Flags([...GLOBAL_FLAGS, ...run.flags!]));
+  if (!('problem' in parsed)) return;
+  throw new Error(`${folder.at(DEPLOY_FILE)} cannot be used: ${parsed.problem}. Correct backup-flags`);
+}
 
 /** Whether the service has recorded a restore point since then, by the clock of its machine. */
 export async function hasRecorded(

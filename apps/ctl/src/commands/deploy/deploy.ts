@@ -16,6 +16,7 @@ import { folderPathOf } from '../certificates/administrator.js';
 import { lastDelivery } from '../certificates/delivery.js';
 import { refuseFlags } from '../certificates/flag-values.js';
 import { readOwnCertificate } from '../certificates/holder-files.js';
+import { checkBackupFlags } from './backup-checks.js';
 import { Deployment } from './deployment.js';
 import { TunnelledCluster } from './tunnelled-cluster.js';
 
@@ -26,6 +27,7 @@ export const deploy: Run = async (invocation) => {
   await using folder = await (flags.isOn('dry-run') ? ClusterFolder.open(path) : ClusterFolder.openToChange(path));
   if (options.filesOnly === undefined) await checkAdminExpiry(folder);
   const wanted = await readWanted(folder, (holder) => checkHolder(folder, holder));
+  if (wanted.backup !== undefined) checkBackupFlags(folder, wanted.backup.command);
   const names = wanted.services.map(({ name }) => name);
   const unknown = [...(options.filesOnly ?? []), ...options.start].find((name) => !names.includes(name));
   if (unknown !== undefined) throw badArguments(`the folder has no ${unknown}: name some of ${names.join(', ')}`);
@@ -59,8 +61,8 @@ export const deploy: Run = async (invocation) => {
         : [];
     throw new Error(['nothing was changed.', ...plan.refusals.map((each) => `${each}.`), ...problems].join('\n'));
   }
-  for (const warning of [...wanted.notes, ...plan.warnings.map((each) => `${each}.`)])
-    host.stderr.write(`Warning: ${warning}\n`);
+  for (const line of [...wanted.notes, ...plan.warnings.map((each) => `Warning: ${each}.`)])
+    host.stderr.write(`${line}\n`);
   if (plan.steps.length > 0)
     host.stdout.write(`Plan:\n${plan.steps.map((step, i) => `  ${i + 1}. ${describeStep(step)}\n`).join('')}`);
   if (!flags.isOn('dry-run')) {
@@ -84,6 +86,9 @@ export const deploy: Run = async (invocation) => {
 function optionsOf({ args, flags }: Invocation): DeployOptions {
   const isFilesOnly = flags.isOn('files-only');
   if (isFilesOnly) refuseFlags(flags, ['start', 'allow-downtime', 'wait'], '--files-only starts nothing');
+  if (args.some((word) => word.endsWith('.deb'))) {
+    throw badArguments(`--package takes one file: name only one, and not also ${args.at(-1)}`);
+  }
   if (isFilesOnly !== args.length > 0) {
     throw badArguments(
       'names go with --files-only, as in --files-only m1 m2. To start a stopped member, use --start NAME',
