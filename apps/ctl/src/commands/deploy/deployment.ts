@@ -201,8 +201,9 @@ export class Deployment {
   /** After a failed restart. @returns a sentence for the operator */
   async #putBack(service: Service): Promise<string> {
     const { stage, pending } = this.#recordOf(service);
+    const wasInstalled = (this.#context.facts.get(service.name)!.package?.change ?? 'none') !== 'none';
     const rollback = 'To return to an earlier release, deploy its package with --allow-downgrade.';
-    const advice = `The remaining members were not changed.${this.#context.debian === undefined ? '' : ` ${rollback}`}`;
+    const advice = `The remaining members were not changed.${wasInstalled ? ` ${rollback}` : ''}`;
     if (pending?.previousConfig === undefined) return advice;
     try {
       await this.#copy(service, new Map([[configPathOf(service), Buffer.from(pending.previousConfig)]]), { stage });
