@@ -1,12 +1,13 @@
 /** The files in `ops`, used by a real Prometheus that watches a cluster. */
 
-import { execFileSync } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
+import { execFileSync, spawn } from 'node:child_process';
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Client, repositoryRoot, type ServerProcess } from '@kontiki-tools/harness';
+import { Client, freePorts, repositoryRoot, type ServerProcess } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { sectionOf } from '../../src/guides/index.js';
-import { startCluster } from '../../src/installed-server.js';
+import { startCluster, startInstalled } from '../../src/installed-server.js';
 import { findProgram } from '../../src/programs.js';
 import { Prometheus, type Rule } from '../../src/prometheus.js';
 
@@ -38,17 +39,20 @@ it.skipIf(promtool === undefined)('the configuration of Prometheus has the rules
 
 describe.skipIf(prometheusProgram === undefined)('with a cluster that works', () => {
   let servers: readonly ServerProcess[] = [];
+  let secure: Awaited<ReturnType<typeof startWithExpiringClient>>;
   let prometheus: Prometheus;
   let client: Client;
   let traffic: NodeJS.Timeout;
 
   beforeAll(async () => {
     servers = await startCluster(join(repositoryRoot, 'bin', 'kontikid'), { peerTls: true });
+    secure = await startWithExpiringClient();
     prometheus = await Prometheus.startWith(prometheusProgram!, {
       'prometheus.yml': read('prometheus.yml').replaceAll('5s', '1s'),
       'rules.yml': read('rules.yml'),
       'members.yml': JSON.stringify([
         { targets: servers.map(({ endpoint }) => endpoint), labels: { cluster: 'main' } },
+        { targets: [secure.metrics], labels: { cluster: 'secure' } },
       ]),
     });
     client = new Client(servers[0]!.endpoint);
@@ -58,6 +62,7 @@ describe.skipIf(prometheusProgram === undefined)('with a cluster that works', ()
     clearInterval(traffic);
     client?.close();
     await prometheus?.dispose();
+    await secure?.dispose();
     await Promise.all(servers.map((server) => server.dispose()));
   });
 
@@ -94,6 +99,52 @@ describe.skipIf(prometheusProgram === undefined)('with a cluster that works', ()
     await expect.poll(hasData, { timeout: 30_000, message: `${title}: ${query}` }).toBe(true);
   }
 });
+
+/** Members report the certificates of clients only while these are connected and about to expire. */
+async function startWithExpiringClient() {
+  const folder = mkdtempSync(join(tmpdir(), 'kontiki-ops-'));
+  const [client, peer, port] = (await freePorts(3)) as [number, number, number];
+  const [ctl, kontikid] = [join(repositoryRoot, 'bin', 'kontikictl'), join(repositoryRoot, 'bin', 'kontikid')];
+  execFileSync(process.execPath, [
+    ctl,
+    'cluster',
+    'init',
+    `m=127.0.0.1:${client}`,
+    '--dir',
+    folder,
+    '--valid-for',
+    '20d',
+  ]);
+  const [url, metrics] = [`https://127.0.0.1:${client}`, `127.0.0.1:${port}`];
+  const server = await startInstalled({
+    kontikid,
+    ports: { client, peer },
+    readyUrl: `http://${metrics}/health`,
+    flags: [
+      ...['--data-dir=data', `--listen-client-urls=${url}`, `--advertise-client-urls=${url}`],
+      ...[`--listen-peer-urls=http://127.0.0.1:${peer}`, `--listen-metrics-urls=http://${metrics}`],
+      ...[
+        `--cert-file=${folder}/m/member.crt`,
+        `--key-file=${folder}/m/member.key`,
+        `--trusted-ca-file=${folder}/m/ca.crt`,
+      ],
+    ],
+  });
+  const login = [
+    `--cacert=${folder}/admin/ca.crt`,
+    `--cert=${folder}/admin/client.crt`,
+    `--key=${folder}/admin/client.key`,
+  ];
+  const watch = spawn(process.execPath, [ctl, `--endpoints=${url}`, ...login, 'watch', 'a'], { stdio: 'ignore' });
+  return {
+    metrics,
+    async dispose() {
+      watch.kill('SIGKILL');
+      await server.dispose();
+      rmSync(folder, { recursive: true });
+    },
+  };
+}
 
 /** The condition as 0 or 1, so that it has data whenever its metrics have, even if the alert does not fire. */
 function asValue(condition: string): string {
