@@ -76,10 +76,10 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
   // Dependencies of auth.
   'packages/rules': ['bcryptjs', 'jose'],
   // Parts of the server, with its dependencies.
-  'packages/daemon': ['ws'],
+  'packages/daemon': ['ws', 'yaml'],
   'packages/transfer': PARSERS,
   ...Object.fromEntries(
-    ['cluster', 'datadir', 'proxy', 'rafthttp'].map((name) => [`packages/${name}`, ['bcryptjs', 'jose', 'ws']]),
+    ['cluster', 'datadir', 'proxy', 'rafthttp'].map((name) => [`packages/${name}`, ['bcryptjs', 'jose', 'ws', 'yaml']]),
   ),
 };
 
