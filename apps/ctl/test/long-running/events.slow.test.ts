@@ -1,5 +1,6 @@
 /** Every recipe and every long-running command goes through each event, all at once and in simulated time. */
 import * as client from '@kontiki/client';
+import * as internal from '@kontiki/client/internal';
 import * as recipes from '@kontiki/client/recipes';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { runInProcess } from '../in-process.js';
@@ -61,9 +62,11 @@ it.each(EVENTS)('after %s, each recipe and command works or has ended with an er
   const { cluster } = stage;
   onTestFinished(() => cluster.stop());
   const { createClient } = client;
-  vi.spyOn(client, 'createClient').mockImplementation((options) =>
-    createClient({ ...options, ...stage.addApplication() }),
-  );
+  const createSimulated = (options: client.ClientOptions): client.Client =>
+    createClient({ ...options, ...stage.addApplication() });
+  vi.spyOn(client, 'createClient').mockImplementation(createSimulated);
+  // The commands use this function.
+  vi.spyOn(internal, 'createClientWithSetting').mockImplementation(createSimulated);
   await cluster.wait(Promise.resolve().then(() => stage.start()));
   const subjects: Running[] = [];
   for (const title of Object.keys(SUBJECTS)) subjects.push(await start(stage, title));

@@ -22,7 +22,9 @@ class OpenCall {
       this.#wake();
     };
     this.#stream = client.raw.duplex(method.path, (answer) => came(refusalOfWatch(method, answer) ?? THROUGH), by);
-    void this.#stream.ended.then(({ code, details }) => came(refusalWithin(code, details) ?? `${code} ${details}`));
+    void this.#stream.ended.then(({ code, details }) =>
+      came(refusalWithin(code, details) ?? revocationOf(method, code, details) ?? `${code} ${details}`),
+    );
   }
 
   send(request: object): void {
@@ -87,6 +89,12 @@ export class OpenStreams {
 /** Lock and Election return the text of an inner rejection, but with the code `Unknown`. */
 function refusalWithin(code: number, details: string): string | undefined {
   return code === errors.GrpcCode.Unknown ? REFUSALS.find((refusal) => refusal.endsWith(` ${details}`)) : undefined;
+}
+
+/** A revoked token ends a watch stream with the code `Unavailable`, after which clients log in again. */
+function revocationOf(method: AnyMethodDefinition, code: number, details: string): string | undefined {
+  const isEndedWatch = method === rpc.WatchDefinition.methods.watch && code === errors.GrpcCode.Unavailable;
+  return isEndedWatch && VOID.endsWith(` ${details}`) ? VOID : undefined;
 }
 
 /** A watch is rejected by a response, whose reason is the status as Go prints it. */
