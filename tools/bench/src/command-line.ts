@@ -10,6 +10,7 @@ export interface Arguments {
   readonly seconds: number;
   readonly steadySeconds: number;
   readonly warmUp: number;
+  readonly warmUpWrites: number;
   readonly connections: number;
   readonly streams: number;
   readonly only: readonly Load[];
@@ -49,13 +50,14 @@ export interface Arguments {
 interface Given
   extends Omit<
     Arguments,
-    'runs' | 'seconds' | 'steadySeconds' | 'warmUp' | 'keys' | 'kills' | 'only' | 'servers' | 'suite'
+    'runs' | 'seconds' | 'steadySeconds' | 'warmUp' | 'warmUpWrites' | 'keys' | 'kills' | 'only' | 'servers' | 'suite'
   > {
   readonly suite: keyof typeof SUITES;
   readonly runs?: number;
   readonly seconds?: number;
   readonly steadySeconds?: number;
   readonly warmUp?: number;
+  readonly warmUpWrites?: number;
   readonly keys?: number;
   readonly kills?: number;
   readonly only?: readonly Load[];
@@ -75,8 +77,8 @@ export function parseArguments(argv: readonly string[]): Arguments {
     program.error(`error: option '--turns <n>' needs option '--only' with some of ${able.join(',')}`);
   }
   const defaults = quick
-    ? { runs: 1, seconds: 1, steadySeconds: 2, warmUp: 1, keys: 20_000, kills: 3, gigabytes: 0.02 }
-    : { runs: 3, seconds: 3, steadySeconds: 25, warmUp: 2, keys: 1_000_000, kills: 20 };
+    ? { runs: 1, seconds: 1, steadySeconds: 2, warmUp: 1, warmUpWrites: 200, keys: 20_000, kills: 3, gigabytes: 0.02 }
+    : { runs: 3, seconds: 3, steadySeconds: 25, warmUp: 2, warmUpWrites: 30_000, keys: 1_000_000, kills: 20 };
   return {
     only: loadsOf(SUITES[suite]),
     ...(given.only === undefined && { suite: SUITES[suite] }),
@@ -108,6 +110,7 @@ function command(): Command {
       'seconds of load before a run, repeated until the rate is steady (default: 2, quick 1)',
       positive,
     )
+    .option('--warm-up-writes <n>', "writes before Kubernetes' traffic and `stm` (default: 30,000, quick 200)", count)
     .option('--connections <n>', 'connections', count, 100)
     .option('--streams <n>', 'requests in flight on each connection; lists always have one', count, 10)
     .option('--quick', 'few short runs, to check that everything works; the figures are meaningless', false)

@@ -43,6 +43,8 @@ export interface LoadSettings {
   readonly warmUpSeconds: number;
   /** The duration of a run at a fixed rate. */
   readonly steadySeconds: number;
+  /** The number of writes before such a run. */
+  readonly warmUpWrites: number;
   /** The number of keys in the large store. */
   readonly keys: number;
   /** The number of kills of the leader. */

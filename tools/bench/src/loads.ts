@@ -9,6 +9,7 @@ import { h2loadLoad } from './loads/h2load-load.js';
 import { KUBERNETES_CLUSTERS, kubernetesTraffic } from './loads/kubernetes-traffic.js';
 import { largeStore } from './loads/large-store.js';
 import { onVolumes, SLOW_VOLUME, VOLUME } from './loads/network-volumes.js';
+import { readThenCommit } from './loads/read-then-commit.js';
 import { replaceMember } from './loads/replace-member.js';
 import { restarts } from './loads/restarts.js';
 import { saturatingLoad } from './loads/saturating-load.js';
@@ -20,6 +21,7 @@ import { get, getOne, list, page, put, putFew, putOne, type RequestLoad, seriali
 /** All loads. */
 export const loads: readonly Load[] = [
   ...[VOLUME, SLOW_VOLUME].flatMap((volume) => [20, 200, 600, 1500].map((rate) => onVolumes(volume, rate))),
+  onVolumes(VOLUME, 20, { isNew: true }),
   replaceMember,
   snapshots,
   ctlGet,
@@ -33,6 +35,7 @@ export const loads: readonly Load[] = [
   withH2load(put),
   h2loadLoad(putOne),
   conditionalUpdate,
+  readThenCommit,
   saturatingLoad(get),
   withH2load(get),
   saturatingLoad(serializableGet),

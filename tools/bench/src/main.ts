@@ -56,6 +56,7 @@ async function main(options: Arguments): Promise<number> {
     seconds,
     steadySeconds,
     warmUpSeconds: warmUp,
+    warmUpWrites: options.warmUpWrites,
     keys,
     kills,
     gigabytes,

@@ -23,6 +23,11 @@ export function usageOf(pid: number): Usage {
   };
 }
 
+/** The bytes that Linux counts as written by a process, which iotop shows. @throws Error if it has ended */
+export function writtenBytesOf(pid: number): number {
+  return Number(/^write_bytes: (\d+)$/m.exec(readFileSync(`/proc/${pid}/io`, 'latin1'))?.[1]);
+}
+
 /** The sum of several processes. */
 export function sumOf(usages: readonly Usage[]): Usage {
   const sum = (read: (usage: Usage) => number): number => usages.reduce((total, usage) => total + read(usage), 0);

@@ -13,7 +13,7 @@ import {
 } from '@kontiki-tools/harness';
 import type { BenchTarget } from './bench-target.js';
 import { logIn } from './log-in.js';
-import { sumOf, type Usage, usageOf } from './process-usage.js';
+import { sumOf, type Usage, usageOf, writtenBytesOf } from './process-usage.js';
 import { Site, type SiteOptions } from './site.js';
 
 /** The servers that a load needs. */
@@ -136,6 +136,11 @@ export class BenchServer {
   /** The resource use of all members together. */
   usage(): Usage {
     return sumOf(this.members.map((member) => usageOf(pidOf(member))));
+  }
+
+  /** Of all members together, as Linux counts them. */
+  writtenBytes(): number {
+    return this.members.reduce((sum, member) => sum + writtenBytesOf(pidOf(member)), 0);
   }
 
   /** Makes a call that must succeed. @param message without gRPC's prefix, like the result */

@@ -18,18 +18,20 @@ const FIGURES: readonly Figure[] = [
 ];
 
 /** Kubernetes' traffic to three members, each with a volume of its own. */
-export function onVolumes(volume: NetworkVolume, writesPerSecond: number): Load {
+export function onVolumes(volume: NetworkVolume, writesPerSecond: number, { isNew = false } = {}): Load {
   const isSmall = writesPerSecond < 200;
   const objects = isSmall ? { nodes: 50, pods: 500 } : { nodes: 1000, pods: 5000 };
   return {
-    name: `volume-${volume.latencyMs}ms-${writesPerSecond}`,
-    title: `${volume.latencyMs} ms, ${writesPerSecond.toLocaleString('en')} writes/s`,
+    name: `volume-${volume.latencyMs}ms-${writesPerSecond}${isNew ? '-new' : ''}`,
+    title: `${volume.latencyMs} ms, ${writesPerSecond.toLocaleString('en')} writes/s${isNew ? ', first minute' : ''}`,
     setup: { members: 3, volume },
     figures: FIGURES,
     async prepare(context) {
       const { site, volumes, members } = context.server;
       const limitMs = await writeLimitMs(members[0]!.dataDirectory);
-      const traffic = await site.fill(() => prepareTraffic({ members: 3, writesPerSecond, ...objects }, context));
+      const traffic = await site.fill(() =>
+        prepareTraffic({ members: 3, writesPerSecond, isNew, ...objects }, context),
+      );
       const before = await meanWrites(volumes);
       return {
         ...traffic,

@@ -39,7 +39,16 @@ export async function paired(args: readonly string[]): Promise<number> {
     { ...current, name: 'baseline', ...(baseline && { kontiki: baseline }) },
   ];
   // A warm-up by duration gives the builds different histories, so it is left to the first rounds.
-  const shape = { connections: 100, streams: 10, seconds: 2, warmUpSeconds: 0.1, steadySeconds: 0, keys: 0, kills: 0 };
+  const shape = {
+    connections: 100,
+    streams: 10,
+    seconds: 2,
+    warmUpSeconds: 0.1,
+    steadySeconds: 0,
+    warmUpWrites: 0,
+    keys: 0,
+    kills: 0,
+  };
   const conditions = { seconds, quotas, shape, scratch: openScratch(), cores: twoCores() };
   const results = new Map<string, Pair[]>(only.map(({ name }) => [name, []]));
   for (const load of only) {

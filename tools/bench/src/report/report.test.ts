@@ -28,7 +28,16 @@ function reportOf(suite: Suite): Report {
   return {
     startedAt: '2030-02-03T04:05:06.000Z',
     machine: { cpu: 'abacus', cores: 2, memoryBytes: 8e9, kernel: '1', fileSystem: 'ext4', ...versions },
-    shape: { connections: 100, streams: 10, seconds: 3, steadySeconds: 25, warmUpSeconds: 2, keys: 9, kills: 20 },
+    shape: {
+      connections: 100,
+      streams: 10,
+      seconds: 3,
+      steadySeconds: 25,
+      warmUpSeconds: 2,
+      warmUpWrites: 9,
+      keys: 9,
+      kills: 20,
+    },
     limits: [],
     compared: loadsOf(suite).map(resultOf),
   };

@@ -133,7 +133,8 @@ function facts({ machine, shape, nodeOptions, compared }: Report): string[] {
       return `${count} ${count === 1 ? 'run' : 'runs'} of ${loads.join(', ')}`;
     }),
     `runs of about ${shape.seconds} s after a warm-up, ${shape.connections} connections with ${shape.streams} streams ` +
-      `(lists: 1); Kubernetes' traffic for ${shape.steadySeconds} s; ${shape.kills} kills; ` +
+      `(lists: 1); Kubernetes' traffic for ${shape.steadySeconds} s after ` +
+      `${shape.warmUpWrites.toLocaleString('en')} writes; ${shape.kills} kills; ` +
       `${shape.keys.toLocaleString('en')} keys in a large store`,
     ...(nodeOptions === undefined ? [] : [`NODE_OPTIONS of Kontiki: ${nodeOptions}`]),
   ];

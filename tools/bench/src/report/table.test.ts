@@ -45,7 +45,16 @@ const report: Report = {
     etcd: '3.5.30',
     kontiki: 'abc',
   },
-  shape: { connections: 100, streams: 10, seconds: 10, steadySeconds: 300, warmUpSeconds: 5, keys: 1_000, kills: 50 },
+  shape: {
+    connections: 100,
+    streams: 10,
+    seconds: 10,
+    steadySeconds: 300,
+    warmUpSeconds: 5,
+    warmUpWrites: 9,
+    keys: 1_000,
+    kills: 50,
+  },
   limits: [{ name: 'fsync', perSecond: 1_234.5, p50Ms: 0.5, p99Ms: 2 }],
   compared: [compared, restart],
 };
