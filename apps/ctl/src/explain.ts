@@ -72,5 +72,10 @@ export function errorText(
     REMEDIES.find(([match]) =>
       match instanceof RegExp ? match.test(`${message} ${path ?? ''}`) : failedWith(error, ...match),
     )?.[1];
-  return `Error: ${inPlainWords(message)}\n${remedy === undefined ? '' : `Hint: ${remedy.replaceAll('%s', name)}\n`}`;
+  return `Error: ${inPlainWords(message)}\n${remedy === undefined ? '' : hintText(remedy, name)}`;
+}
+
+/** @param name  of the program, which `%s` stands for */
+export function hintText(remedy: string, name: string): string {
+  return `Hint: ${remedy.replaceAll('%s', name)}\n`;
 }

@@ -11,9 +11,10 @@ import { Flags } from './command-line/flag.js';
 import { helpText, usageText } from './command-line/help.js';
 import { parseArguments } from './command-line/parse.js';
 import { suggestions } from './command-line/suggest.js';
+import { flagHint, separatorHint } from './commands/flag-hints.js';
 import { commandTree } from './commands/tree.js';
 import { Exit, ExitCode } from './exit.js';
-import { errorText, inPlainWords } from './explain.js';
+import { errorText, hintText, inPlainWords } from './explain.js';
 import { quote } from './go/quote.js';
 import type { Host } from './host.js';
 
@@ -48,11 +49,14 @@ async function dispatch(root: Command, host: Host, onStart?: (command: Command) 
   if (unknown !== undefined) return failUnknown(resolved, words[unknown]!, host);
   const flags = new Flags([...inheritedFlags(resolved), ...localFlags(resolved)]);
   const parsed = parseArguments(words, flags);
-  if ('problem' in parsed) return failUsage(resolved, parsed.problem, host);
+  if ('problem' in parsed) return failUsage(resolved, parsed.problem, host, flagHint(resolved, parsed, flags));
   if (needsSubcommand && command !== root && parsed.args.length > 0)
     return failUnknown(resolved, parsed.args[0]!, host);
   if (flags.isOn('help') || command.load === undefined) {
     host.stdout.write(helpText(resolved));
+    const hint =
+      command.load === undefined ? subcommandHint(resolved, parsed.args) : separatorHint(resolved, parsed.args);
+    if (hint !== undefined && host.stderr.isTerminal) host.stderr.write(hintText(hint, host.name));
     return ExitCode.Success;
   }
   const problem = command.check?.(parsed.args, pathOf(resolved));
@@ -69,13 +73,13 @@ async function dispatch(root: Command, host: Host, onStart?: (command: Command) 
   return ExitCode.Success;
 }
 
-function failUsage(resolved: ResolvedCommand, problem: string, host: Host): number {
+function failUsage(resolved: ResolvedCommand, problem: string, host: Host, hint?: string): number {
   const path = pathOf(resolved);
   // On a terminal the list of flags would push the error out of sight.
   const usage = host.stderr.isTerminal ? `Run '${path} --help' for usage.` : usageText(resolved);
   // No script expects etcdctl's wording from a command that etcdctl does not have.
   const message = isAddition(resolved) ? inPlainWords(problem) : problem;
-  host.stderr.write(`${errorText({ message }, host, path)}${usage}\n`);
+  host.stderr.write(`${errorText({ message, hint }, host, path)}${usage}\n`);
   return ExitCode.Error;
 }
 
@@ -83,9 +87,16 @@ function isAddition({ parents, command }: ResolvedCommand): boolean {
   return [...parents, command].some((each) => each.isAddition);
 }
 
+/** For etcdctl's groups, which report no error. */
+function subcommandHint(group: ResolvedCommand, [word]: readonly string[]): string | undefined {
+  if (word === undefined) return undefined;
+  const meant = suggestions(group, word).map((each) => `"${pathOf(group)} ${each}"`);
+  return `there is no subcommand ${quote(word)}${meant.length === 0 ? '' : `: did you mean ${meant.join(' or ')}?`}`;
+}
+
 function failUnknown(group: ResolvedCommand, word: string, { stderr }: Host): number {
   const name = pathOf(group);
-  const similar = suggestions(group.command.commands ?? [], word);
+  const similar = suggestions(group, word);
   const hint = similar.length === 0 ? '' : `\n\nDid you mean this?\n${similar.map((each) => `\t${each}\n`).join('')}`;
   stderr.write(`Error: unknown command ${quote(word)} for ${quote(name)}${hint}\nRun '${name} --help' for usage.\n`);
   return ExitCode.Error;

@@ -2,7 +2,15 @@ import { quote } from '../go/quote.js';
 import type { Flag, Flags } from './flag.js';
 
 /** The arguments that are no flags, or what is wrong with one that is. */
-export type ParsedArguments = { readonly args: readonly string[] } | { readonly problem: string };
+export type ParsedArguments = { readonly args: readonly string[] } | InvalidFlag;
+
+export interface InvalidFlag {
+  readonly problem: string;
+  /** As it was typed. */
+  readonly word: string;
+  /** The arguments before it. */
+  readonly args: readonly string[];
+}
 
 /**
  * Reads flags wherever they stand before a `--`, by the rules that etcdctl's users know: `--name value`, `--name=value`, `-w json`,
@@ -18,7 +26,7 @@ export function parseArguments(words: readonly string[], flags: Flags): ParsedAr
       continue;
     }
     const read = word.startsWith('--') ? readLong(word, words[at + 1], flags) : readShorts(word, words[at + 1], flags);
-    if ('problem' in read) return read;
+    if ('problem' in read) return { ...read, word, args };
     if (read.tookNext) at++;
   }
   return { args };

@@ -25,16 +25,25 @@ const FORMS: Readonly<Record<Format, () => Promise<CreateRenderers>>> = {
 
 /** @throws Exit when there is no such format */
 export async function createPrinter(format: string, isHex: boolean, host: Host): Promise<Printer> {
-  if (!isFormat(format)) throw new Exit(ExitCode.BadFeature, 'unsupported output format');
+  if (!isFormat(format))
+    throw new Exit(ExitCode.BadFeature, 'unsupported output format', { hint: formatsHint(format) });
   const renderers = (await FORMS[format]())(host, { isHex });
   return {
     format,
     show: (kind, result) => {
       const render = renderers[kind];
-      if (render === undefined) throw new Exit(ExitCode.BadFeature, `${format} not supported as output format`);
+      if (render === undefined) {
+        const hint = 'the command has run, but cannot print its result in this format: next time use -w simple';
+        throw new Exit(ExitCode.BadFeature, `${format} not supported as output format`, { hint });
+      }
       render(result);
     },
   };
+}
+
+function formatsHint(unknown: string): string {
+  const formats = `--write-out takes ${FORMATS.slice(0, -1).join(', ')} or ${FORMATS.at(-1)}`;
+  return /^ya?ml$/i.test(unknown) ? `${formats}; "%s kv export PREFIX --format=yaml" prints keys as YAML` : formats;
 }
 
 function isFormat(format: string): format is Format {

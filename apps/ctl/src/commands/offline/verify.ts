@@ -8,7 +8,9 @@ export const verify: Run = async (invocation) => {
   const dataDirectory = args[0]!;
   const print = await offlinePrinter(invocation);
   if (print.format !== 'simple' && print.format !== 'json') {
-    throw new Exit(ExitCode.BadFeature, `${print.format} not supported as output format`);
+    throw new Exit(ExitCode.BadFeature, `${print.format} not supported as output format`, {
+      hint: 'use -w simple or -w json',
+    });
   }
   const result = await runOffline(invocation, 'verify', (options) =>
     verifyDirectory({ ...options, dataDirectory, ...separateLogOf(flags) }),
