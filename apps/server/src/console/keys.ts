@@ -40,9 +40,9 @@ interface KeysQuery {
   readonly end: Key;
   /** Ends the names of folders. Empty: there are none. */
   readonly separator: string;
-  /** Only keys that contain this text. */
+  /** Only keys that contain each word of this text. */
   readonly find: string;
-  /** `values=true`: also those whose value contains it. */
+  /** `values=true`: a word may also be in the value. */
   readonly inValues: boolean;
   /** 0: the current one. */
   readonly revision: number;
@@ -112,7 +112,7 @@ async function readPage(
   const { find, inValues } = query;
   const contains = createTextFilter(find);
   const accepts = (name: Key, value: () => Uint8Array): boolean =>
-    find === '' || contains(name) || (inValues && contains(toLatin1(value())));
+    find === '' || contains(name, inValues ? () => toLatin1(value()) : undefined);
   let bytes = 0;
   let endMs = 0;
   const isFull = (): boolean => {

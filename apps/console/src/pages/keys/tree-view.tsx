@@ -5,6 +5,7 @@ import { t } from '../../i18n/index.js';
 import { numberText } from '../../i18n/number-text.js';
 import { useVirtualRows } from '../../ui/virtual-rows.js';
 import { keyLabel } from '../../values/key-label.js';
+import { searchWordsOf } from '../../values/search-words.js';
 import type { TreeRow } from './key-tree.js';
 
 interface TreeViewProps {
@@ -140,9 +141,21 @@ function nameOf(row: TreeRow): Key {
   return row.kind === 'key' ? row.key : row.prefix;
 }
 
+/** Marks the first occurrence of each word. */
 function mark(name: string, found = ''): ComponentChildren {
-  const at = found === '' ? -1 : name.toLowerCase().indexOf(found.toLowerCase());
-  if (at < 0) return name;
-  const end = at + found.length;
-  return [name.slice(0, at), <mark key="">{name.slice(at, end)}</mark>, name.slice(end)];
+  const lowerCase = name.toLowerCase();
+  const matches = searchWordsOf(found)
+    .map((word) => ({ at: lowerCase.indexOf(word), length: word.length }))
+    .filter(({ at }) => at >= 0)
+    .sort((a, b) => a.at - b.at);
+  const parts: ComponentChildren[] = [];
+  let end = 0;
+  for (const { at, length } of matches) {
+    // Words may overlap.
+    const start = Math.max(at, end);
+    if (at + length <= start) continue;
+    parts.push(name.slice(end, start), <mark key={start}>{name.slice(start, at + length)}</mark>);
+    end = at + length;
+  }
+  return [...parts, name.slice(end)];
 }

@@ -51,3 +51,7 @@ it('exports a value that is not UTF-8 with its bytes', () => {
   const kv = { ...event(2).kv, value: Uint8Array.of(255) };
   expect(JSON.parse(exportEvents([{ type: 'put', kv, time: new Date(0) }]))).toMatchObject({ valueBase64: '/w==' });
 });
+
+it('finds the events that contain all words, in the key or the value', () => {
+  expect(['V7 a', ' a  v ', 'a v8'].map((text) => containsText(event(7), text))).toEqual([true, true, false]);
+});

@@ -1,6 +1,7 @@
 import { decodeText, fromBytes, showKey } from '@kontiki/transfer';
 import { type ReadonlySignal, signal } from '@preact/signals';
 import type { KeyEvent } from '../../api/key-store.js';
+import { searchWordsOf } from '../../values/search-words.js';
 
 /** Older events are left out. */
 const MAX_EVENTS = 2000;
@@ -64,11 +65,13 @@ function newestOf(events: readonly LoggedEvent[]): readonly LoggedEvent[] {
   });
 }
 
-/** Whether the key or the value contains a text. Upper and lower case are equal. */
+/** Whether each word of a text is in the key or the value. Upper and lower case are equal. */
 export function containsText({ kv: { key, value } }: KeyEvent, text: string): boolean {
-  const wanted = text.toLowerCase();
-  if (showKey(key).toLowerCase().includes(wanted)) return true;
-  return decodeText(value)?.toLowerCase().includes(wanted) === true;
+  const name = showKey(key).toLowerCase();
+  const missing = searchWordsOf(text).filter((word) => !name.includes(word));
+  if (missing.length === 0) return true;
+  const content = decodeText(value)?.toLowerCase() ?? '';
+  return missing.every((word) => content.includes(word));
 }
 
 /** One JSON object per event, oldest first. A value that is not UTF-8 is in `valueBase64`. */
