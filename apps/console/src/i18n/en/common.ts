@@ -43,6 +43,8 @@ export const common = {
   'rows.selectAll': 'Select all {count}',
   'rows.selected': 'Selected: {count}',
   'rows.shown': '{first} to {last} of {count}',
+  'secret.hide': 'Hide',
+  'secret.show': 'Show',
   settings: 'Settings',
   'theme.dark': 'Dark',
   'theme.light': 'Light',

@@ -43,6 +43,8 @@ export const common: Readonly<Record<keyof typeof english, string>> = {
   'rows.selectAll': '全选（{count} 项）',
   'rows.selected': '已选：{count}',
   'rows.shown': '第 {first} 至 {last} 项，共 {count} 项',
+  'secret.hide': '隐藏',
+  'secret.show': '显示',
   settings: '设置',
   'theme.dark': '深色',
   'theme.light': '浅色',

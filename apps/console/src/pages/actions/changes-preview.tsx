@@ -3,14 +3,19 @@ import type { JSX } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { t } from '../../i18n/index.js';
 import { Choice } from '../../ui/choice.js';
+import { Concealed } from '../../ui/concealed.js';
 import { OneLine } from '../../ui/one-line.js';
 import { usePages } from '../../ui/pager.js';
 import { Scroller } from '../../ui/scroller.js';
 import { excerptsOf } from '../../values/excerpts.js';
 import { keyLabel } from '../../values/key-label.js';
+import { containsSecret, isSecretName } from '../../values/secrets.js';
 
 /** What overwrites something comes first. */
 const KINDS = ['changed', 'deleted', 'new', 'equal'] as const;
+
+/** As much of a value as an excerpt can come from. */
+const MAX_CHECKED_BYTES = 8192;
 
 interface ChangesPreviewProps {
   readonly plan: ComparedPlan;
@@ -65,14 +70,20 @@ function Row({ change: { key, value, before } }: { readonly change: Change }): J
   const sides = [before, value === undefined ? undefined : { start: value, length: value.length }].filter(
     (each) => each !== undefined,
   );
+  const starts = sides.map(({ start }) => start);
+  const excerpts = excerptsOf(starts);
+  // The excerpt of a difference may begin after the name of its field.
+  const checked = [...excerpts, ...starts.map((start) => start.slice(0, MAX_CHECKED_BYTES))];
+  const isSecret = isSecretName(key) || checked.some(containsSecret);
   return (
     <tr>
       <td class="id">
         <OneLine text={keyLabel(key)} />
       </td>
-      {excerptsOf(sides.map(({ start }) => start)).map((text, i) => (
+      {excerpts.map((text, i) => (
         <td key={i} class="id">
-          {text} <span class="muted">({t('bytes', { count: sides[i]!.length })})</span>
+          <Concealed isSecret={isSecret && text !== ''}>{text}</Concealed>{' '}
+          <span class="muted">({t('bytes', { count: sides[i]!.length })})</span>
         </td>
       ))}
     </tr>

@@ -6,6 +6,7 @@ import { type Amount, readUsage } from '../../api/usage.js';
 import { t } from '../../i18n/index.js';
 import { nameBelow } from '../../session/layout.js';
 import { useSession } from '../../session/session.js';
+import { Concealed } from '../../ui/concealed.js';
 import { type Column, DataTable } from '../../ui/data-table.js';
 import { Loading } from '../../ui/loading.js';
 import { sizeText } from '../../ui/size-text.js';
@@ -13,6 +14,7 @@ import { Problem, useTask } from '../../ui/task.js';
 import { TimeLeft } from '../../ui/time-left.js';
 import { summaryOf } from '../../values/excerpts.js';
 import { keyLabel } from '../../values/key-label.js';
+import { containsSecret, isSecretName } from '../../values/secrets.js';
 import { DeleteDialog } from '../actions/delete-dialog.js';
 import { ExportDialog } from '../actions/export-dialog.js';
 import { MoveDialog } from '../actions/move-dialog.js';
@@ -258,7 +260,9 @@ function valueCell({ entry, details }: Row): JSX.Element | undefined {
     );
   const summary = summaryOf(details!.start, details!.size);
   return summary ? (
-    <span class="id">{summary}</span>
+    <Concealed isSecret={isSecretName(entry.key) || containsSecret(summary)}>
+      <span class="id">{summary}</span>
+    </Concealed>
   ) : (
     <span class="muted">{t(summary === '' ? 'value.none' : 'value.binary')}</span>
   );

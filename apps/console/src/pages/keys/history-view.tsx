@@ -6,9 +6,11 @@ import type { KeyValue } from '../../api/range-response.js';
 import { t } from '../../i18n/index.js';
 import { useSession } from '../../session/session.js';
 import { Choice } from '../../ui/choice.js';
+import { Concealed } from '../../ui/concealed.js';
 import { Loading } from '../../ui/loading.js';
 import { Problem, useTask } from '../../ui/task.js';
 import { Written } from '../../ui/written.js';
+import { isSecretName } from '../../values/secrets.js';
 import { RestoreDialog } from '../actions/restore-dialog.js';
 import { DiffView } from './diff-view.js';
 import { KeyHistory, type Version } from './key-history.js';
@@ -99,18 +101,20 @@ export function HistoryView({ name, current, isReadOnly }: HistoryViewProps): JS
             </button>
           )}
         </div>
-        {comparison === 'before' && lacksPrevious ? (
-          <>
-            <p class="note">{t(history?.hasMore.value ? 'history.previousLeftOut' : 'history.previousCompacted')}</p>
-            {version.value !== undefined && (
-              <DiffView name={name} before={undefined} after={version.value} isUnmarked />
-            )}
-          </>
-        ) : comparison === 'before' ? (
-          <DiffView name={name} before={versions[index + 1]?.value} after={version.value} />
-        ) : (
-          <DiffView name={name} before={version.value} after={versions[0]!.value} />
-        )}
+        <Concealed key={name} isSecret={isSecretName(name)}>
+          {comparison === 'before' && lacksPrevious ? (
+            <>
+              <p class="note">{t(history?.hasMore.value ? 'history.previousLeftOut' : 'history.previousCompacted')}</p>
+              {version.value !== undefined && (
+                <DiffView name={name} before={undefined} after={version.value} isUnmarked />
+              )}
+            </>
+          ) : comparison === 'before' ? (
+            <DiffView name={name} before={versions[index + 1]?.value} after={version.value} />
+          ) : (
+            <DiffView name={name} before={version.value} after={versions[0]!.value} />
+          )}
+        </Concealed>
       </section>
       {restored !== undefined && (
         <RestoreDialog

@@ -5,6 +5,7 @@ import { Code, GatewayError } from '../../api/gateway.js';
 import { locale, t } from '../../i18n/index.js';
 import { formatRoute } from '../../session/route.js';
 import { useSession } from '../../session/session.js';
+import { Concealed } from '../../ui/concealed.js';
 import { Filter } from '../../ui/filter.js';
 import { Loading } from '../../ui/loading.js';
 import { usePages } from '../../ui/pager.js';
@@ -12,6 +13,7 @@ import { saveFile } from '../../ui/save-file.js';
 import { Scroller } from '../../ui/scroller.js';
 import { Problem, useTask } from '../../ui/task.js';
 import { summaryOf } from '../../values/excerpts.js';
+import { containsSecret, isSecretName } from '../../values/secrets.js';
 import { OwnKeys } from '../access/own-keys.js';
 import { containsText, EventLog, exportEvents, type LoggedEvent } from './event-log.js';
 
@@ -120,6 +122,7 @@ export function Events(): JSX.Element {
 
 function EventRow({ event: { type, kv, time } }: { readonly event: LoggedEvent }): JSX.Element {
   const key = showKey(kv.key);
+  const preview = type === 'put' ? previewOf(kv.value) : '';
   return (
     <tr>
       <td>{time.toLocaleTimeString(locale())}</td>
@@ -128,7 +131,9 @@ function EventRow({ event: { type, kv, time } }: { readonly event: LoggedEvent }
       <td class="id">
         <a href={formatRoute({ page: 'keys', params: { key } })}>{key}</a>
       </td>
-      <td class="id">{type === 'put' && previewOf(kv.value)}</td>
+      <td class="id">
+        {preview !== '' && <Concealed isSecret={isSecretName(kv.key) || containsSecret(preview)}>{preview}</Concealed>}
+      </td>
     </tr>
   );
 }

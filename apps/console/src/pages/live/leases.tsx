@@ -6,6 +6,7 @@ import { type Lease, MAX_LEASES, readLeases, revokeLease } from '../../api/lease
 import { t } from '../../i18n/index.js';
 import { formatRoute } from '../../session/route.js';
 import { useSession } from '../../session/session.js';
+import { Concealed } from '../../ui/concealed.js';
 import { Confirm } from '../../ui/confirm.js';
 import { durationText } from '../../ui/duration-text.js';
 import { Loading } from '../../ui/loading.js';
@@ -15,6 +16,7 @@ import { Scroller } from '../../ui/scroller.js';
 import { Problem } from '../../ui/task.js';
 import { TimeLeft, useSeconds } from '../../ui/time-left.js';
 import { Written } from '../../ui/written.js';
+import { containsSecret, isSecretName } from '../../values/secrets.js';
 import { type Queue, readQueues } from './queues.js';
 
 /** Between, the page counts down by itself. */
@@ -24,6 +26,8 @@ const MAX_KEYS = 5;
 const PAGE_LEASES = 20;
 const PAGE_QUEUES = 5;
 const PAGE_CONTENDERS = 10;
+/** The part of a candidate's value that is checked for secrets. */
+const MAX_CHECKED_LENGTH = 1000;
 
 interface State {
   readonly leases: readonly Lease[];
@@ -174,6 +178,12 @@ function Remaining({ lease }: { readonly lease: Lease }): JSX.Element {
   );
 }
 
+function Proclaimed({ name, value }: { readonly name: Key; readonly value: Uint8Array }): JSX.Element {
+  const text = decodeText(value) ?? t('bytes', { count: value.length });
+  const isSecret = text !== '' && (isSecretName(name) || containsSecret(text.slice(0, MAX_CHECKED_LENGTH)));
+  return <Concealed isSecret={isSecret}>{text}</Concealed>;
+}
+
 function QueueTable({ queue: { name, contenders } }: { readonly queue: Queue }): JSX.Element {
   // Candidates of elections have one, and it says who they are. Locks have none.
   const hasValues = contenders.some(({ value }) => value.length > 0);
@@ -205,7 +215,11 @@ function QueueTable({ queue: { name, contenders } }: { readonly queue: Queue }):
               <td>
                 {place === 0 ? <strong class="dot good">{t('queue.holds')}</strong> : t('queue.waits', { place })}
               </td>
-              {hasValues && <td class="id">{decodeText(value) ?? t('bytes', { count: value.length })}</td>}
+              {hasValues && (
+                <td class="id">
+                  <Proclaimed name={name} value={value} />
+                </td>
+              )}
               <td>
                 <Written revision={fencingToken} />
               </td>

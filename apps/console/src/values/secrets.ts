@@ -1,0 +1,41 @@
+import { fromUtf8, type Key } from '@kontiki/transfer';
+
+/** These count also within a word, as in `PGPASSWORD`. */
+const SECRET_PARTS =
+  /pass ?w(?:or)?d|pass ?phrase|secret(?!ar)|credential|token(?!i[sz])|conn(?:ection)? ?str(?:ing)?\b|密码|密钥|私钥|口令|令牌|凭[证据]/;
+const SECRET_WORDS =
+  /\b(?:pass|pwd?|creds?|dsn|jwt|psk|authorization|keystore|kubeconfig|id (?:rsa|ecdsa|ed))\b|\bauth$/;
+/** `key` alone is too common in a store of keys. */
+const SECRET_KEYS =
+  /\b(?:api|app|access|account|auth|client|crypto|encryption|hmac|licen[cs]e|master|priv|private|server|session|shared|sign|signing|ssh|ssl|tls) ?keys?\b/;
+/** A name such as `stripe_key` or `stripeKey`, unless its first word is known to mean another kind of key. */
+const SERVICE_KEYS = /(?<![a-z])(?!(?:my|test|public|pub|cache|sort|primary|foreign|partition|routing) )[a-z]+ key$/;
+const KEY_FILES = /\.(?:key|pem|p12|pfx|jks)$/i;
+
+/** The names in JSON, YAML, `.env` and the like. */
+const FIELD_NAMES = /(?<![\p{L}\p{N}_.-])[\p{L}\p{N}_.-]+(?=\\?["']?\s*[:=])/gu;
+const CREDENTIALS = /:\/\/[^\s/:@]*:[^\s/@]+(?:@|…$)|PRIVATE KEY-----/;
+
+/** Whether a part of a key's name suggests a password, a token or a private key. */
+export function isSecretName(key: Key): boolean {
+  return hasSecretWord(fromUtf8(key) ?? key);
+}
+
+/** Whether a part of a value has a field with such a name, a URL with a password, or a private key. */
+export function containsSecret(excerpt: string): boolean {
+  return CREDENTIALS.test(excerpt) || (excerpt.match(FIELD_NAMES) ?? []).some(hasSecretWord);
+}
+
+function hasSecretWord(name: string): boolean {
+  const words = name
+    .replace(/(?<=[a-z])(?=[A-Z])/g, ' ')
+    .replace(/\P{L}+/gu, ' ')
+    .toLowerCase()
+    .trim();
+  const isServiceKey = SERVICE_KEYS.test(words) && !/\/key$/i.test(name);
+  return (
+    isServiceKey ||
+    KEY_FILES.test(name) ||
+    [SECRET_PARTS, SECRET_WORDS, SECRET_KEYS].some((pattern) => pattern.test(words))
+  );
+}
