@@ -18,6 +18,8 @@ interface Settings {
   readonly version: string;
   /** The name of the member that serves the page. */
   readonly member: string;
+  /** Hexadecimal. */
+  readonly clusterId: string;
   /** Whether the page offers no changes. */
   readonly isReadOnly: boolean;
   /** How to call `kontikictl`. */

@@ -12,6 +12,7 @@ import { type Session, SessionContext } from '../session/session.js';
 import { Confirm } from '../ui/confirm.js';
 import { Problem } from '../ui/task.js';
 import { drafts } from '../values/drafts.js';
+import { ClusterLabel, shortId } from './cluster-label.js';
 import { Help } from './help.js';
 import { Login } from './login.js';
 import { SettingsMenu } from './settings-menu.js';
@@ -43,12 +44,12 @@ export function App({ session }: { readonly session: Session }): JSX.Element {
   const [isLeaving, setLeaving] = useState(false);
   const logOut = (): void => (drafts.size > 0 || session.actions.isRunning ? setLeaving(true) : session.logOut());
   const openHelp = (): void => setHelpOpen(true);
-  const { member, version, isReadOnly } = session.settings;
+  const { member, clusterId, isReadOnly } = session.settings;
   const { page, params } = session.router.route.value;
   const pages = PAGES.filter(({ isForRoot }) => !isForRoot || session.rights.value.isRoot);
   const current = pages.find(({ id }) => id === page) ?? PAGES[0];
-  // Of several tabs, each names what it shows and of which cluster.
-  const title = [params['key'] ?? t(current.title), member, 'Kontiki'].join(' · ');
+  // Of several tabs, each names what it shows and of which cluster. A narrow tab shows only the start.
+  const title = [location.host, shortId(clusterId), params['key'] ?? t(current.title), member, 'Kontiki'].join(' · ');
   useEffect(() => {
     document.title = title;
   }, [title]);
@@ -74,9 +75,7 @@ export function App({ session }: { readonly session: Session }): JSX.Element {
         </nav>
         <span class="space" />
         {isReadOnly && <span class="badge">{t('readOnly')}</span>}
-        <span class="muted version" title={`Kontiki ${version}`}>
-          {t('member.name')} {member}
-        </span>
+        <ClusterLabel />
         {user !== '' && (
           <button type="button" class="quiet" onClick={logOut}>
             {t('login.logOut')}

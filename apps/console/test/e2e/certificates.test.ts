@@ -47,7 +47,9 @@ it.skipIf(launchOptions === undefined)('the login explains a certificate that ha
   // As a member with authentication responds to such a browser.
   const body = 'CommonName of client sending a request against gateway will be ignored and not used as expected\n';
   await page.route('**/v3/**', (route) => route.fulfill({ status: 400, body }));
-  await page.route('**/settings.json', (route) => route.fulfill({ json: { member: 'm1', needsLogin: true } }));
+  await page.route('**/settings.json', (route) =>
+    route.fulfill({ json: { member: 'm1', clusterId: 'c1', needsLogin: true } }),
+  );
   await page.goto(`${server.clientUrl}/console/`);
   await page.locator('form input').first().fill('root');
   await page.locator('input[type=password]').fill('secret');

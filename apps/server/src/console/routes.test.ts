@@ -46,7 +46,7 @@ const activity = new ActivityRecorder({ series: () => [{ labels: {}, cell: seven
 async function get(url: string, headers: HttpRequest['headers'] = {}, method = 'GET'): Promise<HttpResponse> {
   const routes = consoleRoutes({
     files,
-    settings: { member: 'm1', isReadOnly: true, kontikictl: 'kontikictl' },
+    settings: { member: 'm1', clusterId: 'c1', isReadOnly: true, kontikictl: 'kontikictl' },
     activity,
     logs,
     members: {} as ConsoleMembersPorts,

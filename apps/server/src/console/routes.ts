@@ -13,6 +13,8 @@ import { jsonResponse } from './response.js';
 interface ConsoleSettings {
   /** The name of this member. */
   readonly member: string;
+  /** Hexadecimal. It is no secret: the response of `AuthStatus`, which needs no login, has it too. */
+  readonly clusterId: string;
   /** Whether the page hides everything that changes something. Permissions are not affected. */
   readonly isReadOnly: boolean;
   /** How to call `kontikictl` from the directory in which the server was started. */

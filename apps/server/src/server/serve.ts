@@ -1,4 +1,5 @@
 import { randomUUID } from 'node:crypto';
+import { hexId } from '@kontiki/cluster';
 import { isSecure } from '@kontiki/daemon/flags';
 import { createHttp2Handler, createPageGuard, type Routes, textResponse } from '@kontiki/daemon/http';
 import { rpc as messages } from '@kontiki/proto';
@@ -152,6 +153,7 @@ export async function openConsole(
     files,
     settings: {
       member: options.member.name,
+      clusterId: hexId(member.consensus.clusterId),
       isReadOnly: options.listening.console === 'read-only',
       kontikictl: kontikictlCommand(),
     },
