@@ -292,6 +292,7 @@ describe.skipIf(launchOptions === undefined)('the console of a cluster of three'
     await page.getByRole('dialog').waitFor({ state: 'detached' });
     expect(await page.evaluate('document.activeElement.textContent')).toBe('Compact');
     await web.click('Compact');
+    await page.getByRole('spinbutton', { name: 'Revision' }).fill('2');
     await web.confirm('Compact');
     await expect.poll(async () => (await fetch(`${web.url}/console/revisions.json`)).text()).not.toMatch(/"oldest":1,/);
     await web.click('Defragment');

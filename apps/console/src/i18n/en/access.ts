@@ -1,9 +1,11 @@
 /** The page Access, and the login. */
 export const access = {
   access: 'Access',
+  'access.authentication': 'Authentication',
   'access.disable': 'Disable authentication',
   'access.disableExplained': 'Every client may then read and write all keys without a login. Users and roles are kept.',
   'access.enable': 'Enable authentication',
+  'access.enableBelow': 'You can enable it at the end of this page.',
   'access.enableExplained':
     'Clients without a user and password are rejected from then on, this page included: have the password of root at hand.',
   'access.needsRoot': 'To enable it, first add the user root and give it the role root.',

@@ -29,6 +29,7 @@ export const cluster = {
   'cluster.used': '{used} in use',
   'cluster.version': 'Compatible with etcd',
   compact: 'Compact',
+  'compact.current': 'The current revision is {revision}. Compacting to it removes all history.',
   'compact.explained':
     'Removes all versions that were replaced before this revision, on every member. Current values stay. The history and reads of older revisions are gone for good, and watches that are further behind end.',
   'compact.purpose': 'Removes old versions of all keys, which otherwise fill the database.',

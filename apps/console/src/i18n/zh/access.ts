@@ -2,9 +2,11 @@ import type { access as english } from '../en/access.js';
 
 export const access: Readonly<Record<keyof typeof english, string>> = {
   access: '访问控制',
+  'access.authentication': '身份验证',
   'access.disable': '禁用身份验证',
   'access.disableExplained': '之后任何客户端无需登录即可读写所有键。用户和角色会保留。',
   'access.enable': '启用身份验证',
+  'access.enableBelow': '可以在本页末尾启用。',
   'access.enableExplained': '此后没有用户名和密码的客户端将被拒绝，包括此页面：请准备好 root 的密码。',
   'access.needsRoot': '要启用它，请先添加用户 root 并授予其角色 root。',
   'access.off': '身份验证已禁用：任何客户端都可以读写所有键。',

@@ -27,6 +27,7 @@ export const cluster: Readonly<Record<keyof typeof english, string>> = {
   'cluster.used': '已使用 {used}',
   'cluster.version': '兼容 etcd 版本',
   compact: '压缩',
+  'compact.current': '当前修订版本为 {revision}。压缩到该版本会删除全部历史。',
   'compact.explained':
     '在每个成员上删除此修订版本之前被替换的所有版本。当前值保留。更早的历史将永久丢失，落后更多的监视会结束。',
   'compact.purpose': '删除所有键的旧版本，否则它们会占满数据库。',

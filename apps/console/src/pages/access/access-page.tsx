@@ -45,21 +45,31 @@ export function AccessPage(): JSX.Element {
     <div class="page">
       <Problem error={task.error} />
       <section class="card">
-        <div class="bar">
-          <p>{t(isEnabled ? 'access.on' : 'access.off')}</p>
-          <span class="space" />
-          {!settings.isReadOnly && (
-            <button type="button" onClick={() => setSwitching(true)} disabled={!isEnabled && !hasRoot}>
-              {t(isEnabled ? 'access.disable' : 'access.enable')}
-            </button>
-          )}
-        </div>
-        {!hasRoot && <p class="muted">{t('access.needsRoot')}</p>}
+        <p>{t(isEnabled ? 'access.on' : 'access.off')}</p>
+        {!isEnabled && !settings.isReadOnly && <p class="muted">{t('access.enableBelow')}</p>}
       </section>
       <Explain state={state} />
       <Users users={users} roles={roles} isReadOnly={settings.isReadOnly} onChanged={reload} />
       <Roles roles={roles} isReadOnly={settings.isReadOnly} onChanged={reload} />
       <Audit />
+      {!settings.isReadOnly && (
+        <section class="card">
+          <h2>{t('access.authentication')}</h2>
+          <div class="bar">
+            <button
+              type="button"
+              class={isEnabled ? 'dangerous' : ''}
+              onClick={() => setSwitching(true)}
+              disabled={!isEnabled && !hasRoot}
+            >
+              {t(isEnabled ? 'access.disable' : 'access.enable')}
+            </button>
+            <span class="muted">
+              {t(isEnabled ? 'access.disableExplained' : hasRoot ? 'access.enableExplained' : 'access.needsRoot')}
+            </span>
+          </div>
+        </section>
+      )}
       {isSwitching && (
         <Confirm
           title={t(isEnabled ? 'access.disable' : 'access.enable')}

@@ -14,23 +14,25 @@ interface MaintenanceProps {
   readonly onChanged: () => void;
 }
 
-const ACTIONS = ['compact', 'defragment', 'disarm'] as const;
+/** What cannot be undone comes last. */
+const ACTIONS = ['defragment', 'disarm', 'compact'] as const;
 type Action = (typeof ACTIONS)[number];
 
 /** Snapshots, compaction, defragmentation and alarms. */
 export function Maintenance({ state, isReadOnly, onChanged }: MaintenanceProps): JSX.Element {
   const { gateway } = useSession();
   const [asked, setAsked] = useState<Action>();
-  const [revision, setRevision] = useState(0);
+  const [revision, setRevision] = useState('');
   const hasAlarms = state.alarms.length > 0;
   const hasLeader = state.members.some(({ isLeader }) => isLeader);
   const others = state.members.filter(({ isThis }) => !isThis);
   const ask = (action: Action): void => {
-    setRevision(state.revision);
+    setRevision('');
     setAsked(action);
   };
   const run = async (): Promise<void> => {
-    if (asked === 'compact') await gateway.call('kv/compaction', { revision: String(revision), physical: true });
+    if (asked === 'compact')
+      await gateway.call('kv/compaction', { revision: String(Number(revision)), physical: true });
     if (asked === 'defragment') await gateway.call('maintenance/defragment', {});
     if (asked === 'disarm') {
       for (const { memberId, name } of state.alarms)
@@ -82,10 +84,11 @@ export function Maintenance({ state, isReadOnly, onChanged }: MaintenanceProps):
                 max={state.revision}
                 required
                 value={revision}
-                onInput={(event) => setRevision(event.currentTarget.valueAsNumber)}
+                onInput={(event) => setRevision(event.currentTarget.value)}
               />
             </label>
           )}
+          {asked === 'compact' && <p class="muted">{t('compact.current', { revision: state.revision })}</p>}
         </Confirm>
       )}
     </section>
