@@ -17,6 +17,8 @@ export interface AuditLine {
   readonly repeats?: number;
 }
 
+export const LOGIN_METHOD = 'Auth/Authenticate';
+
 /** The reasons why a searched stretch of a log may lack calls. Each is a count. */
 export const GAPS = ['missing', 'lost', 'truncated', 'restarts'] as const;
 
@@ -39,7 +41,7 @@ export interface MemberSearch extends AuditPage {
 }
 
 type Source = Pick<Gateway, 'file'>;
-type Query = Readonly<Record<'text' | 'since' | 'before', string>> | { readonly revisions: string };
+type Query = Readonly<Record<'text' | 'since' | 'before' | 'logins', string>> | { readonly revisions: string };
 
 /** One step of a search ends at either limit. */
 const MAX_PAGES = 32;
@@ -64,7 +66,11 @@ export async function continueSearch(
   for (let pages = 0; search.next !== undefined && pages < MAX_PAGES; pages++) {
     const params = new URLSearchParams({ ...query, member: search.id, cursor: search.next });
     const page = await source.file<AuditPage>(`audit-search.json?${params}`, signal);
-    const { problem, next, lines = [] } = page;
+    const { problem, next } = page;
+    // A member of release 0.4.0 ignores the parameter.
+    const lines = (page.lines ?? []).filter(
+      ({ method, result }) => params.get('logins') !== 'false' || method !== LOGIN_METHOD || result !== 'OK',
+    );
     if (problem !== undefined) return { ...search, problem };
     const gaps = Object.fromEntries(GAPS.map((gap) => [gap, (search[gap] ?? 0) + (page[gap] ?? 0)]));
     search = { ...search, ...page, ...gaps, problem, next, lines: [...search.lines, ...lines] };

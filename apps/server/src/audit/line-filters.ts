@@ -37,6 +37,17 @@ export function textFilter(wanted: string): LineFilter {
   };
 }
 
+/** Selects what another filter selects, except for successful logins. */
+export function withoutLogins(filter: LineFilter): LineFilter {
+  return {
+    ...filter,
+    select(text) {
+      const line = filter.select(text);
+      return line?.method === 'Auth/Authenticate' && line.result === 'OK' ? undefined : line;
+    },
+  };
+}
+
 /** Selects the calls that contain a text in any case, or that wrote a range with the key of that name. */
 function phraseFilter(wanted: string): LineFilter {
   const lower = wanted.toLowerCase();

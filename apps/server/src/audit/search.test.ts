@@ -84,3 +84,11 @@ it('searches a time range, and no older files', async () => {
   expect(await search({ since: time(2), before: time(4) })).toMatchObject({ lines: [calls[2], calls[1]], missing: 0 });
   expect(await search({ since: 'yesterday' })).toEqual({ problem: 'invalid-time' });
 });
+
+it('leaves out successful logins on request, so that they fill no page', async () => {
+  const login = (result: string): object => ({ method: 'Auth/Authenticate', result, target: { user: 'ann' } });
+  const others = [call('Auth/Authenticate', { result: 'OK' }), login('InvalidArgument')];
+  write('audit.log', 1, [...others, ...Array.from({ length: 3000 }, () => login('OK'))]);
+  expect((await search({ logins: 'false' })).lines.reverse()).toMatchObject(others);
+  expect((await search({})).lines[0]).toMatchObject(login('OK'));
+});

@@ -1,7 +1,7 @@
 import { expiryOf } from './expiry.js';
 import { positionOf } from './hash-chain.js';
 import type { KeyPolicy } from './keys.js';
-import { type AuditLine, authorFilter, type LineFilter, textFilter } from './line-filters.js';
+import { type AuditLine, authorFilter, type LineFilter, textFilter, withoutLogins } from './line-filters.js';
 import { readBackwards } from './read-backwards.js';
 
 /** The result of searching one stretch of a member's log. */
@@ -30,7 +30,10 @@ export interface AuditProblem {
   readonly problem: 'off' | 'busy' | 'invalid-time' | 'unreadable' | 'unreachable' | 'unsupported';
 }
 
-/** Takes `text` or `revisions`, and optionally a `cursor` and the ISO times `since` and `before`. Never rejects. */
+/**
+ * Takes `text` or `revisions`, and optionally a `cursor`, the ISO times `since` and `before`, and `logins=false` to leave
+ * out successful logins. Never rejects.
+ */
 export type AuditSearch = (query: URLSearchParams) => Promise<AuditPage | AuditProblem>;
 
 interface SearchedLog {
@@ -68,7 +71,8 @@ export function createAuditSearch(log: SearchedLog | undefined): AuditSearch {
     running++;
     try {
       const revisions = query.get('revisions')?.split(',').map(Number);
-      const filter = revisions ? authorFilter(revisions, log.isInHistory) : textFilter(query.get('text') ?? '');
+      const matches = revisions ? authorFilter(revisions, log.isInHistory) : textFilter(query.get('text') ?? '');
+      const filter = query.get('logins') === 'false' ? withoutLogins(matches) : matches;
       return await searchPage(log, { filter, cursor: query.get('cursor') ?? '', sinceMs, beforeMs });
     } catch {
       return { problem: 'unreadable' };

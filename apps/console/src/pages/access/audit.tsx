@@ -1,8 +1,9 @@
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import { type AuditLine, continueSearch, type MemberSearch, startSearches } from '../../api/audit.js';
+import { type AuditLine, continueSearch, LOGIN_METHOD, type MemberSearch, startSearches } from '../../api/audit.js';
 import { t, timeText } from '../../i18n/index.js';
 import { useSession } from '../../session/session.js';
+import { Check } from '../../ui/check.js';
 import { Loading } from '../../ui/loading.js';
 import { OneLine } from '../../ui/one-line.js';
 import { usePages } from '../../ui/pager.js';
@@ -24,16 +25,21 @@ export function Audit(): JSX.Element {
   const [range, setRange] = useState({ since: '', before: '' });
   const [since, before] = [isoTimeOf(range.since), isoTimeOf(range.before)];
   const isFiltered = text + since + before !== '';
+  const [areLoginsWanted, setLoginsWanted] = useState(false);
+  // Clients log in all the time, so these lines would hide the changes.
+  const hasLogins = areLoginsWanted || /authenticate/i.test(text);
   const [reloads, setReloads] = useState(0);
   const [searches, setSearches] = useState<readonly MemberSearch[]>();
-  const outdated = useMemo(() => new AbortController(), [text, since, before, reloads]);
+  const outdated = useMemo(() => new AbortController(), [text, since, before, hasLogins, reloads]);
   const search = (from?: readonly MemberSearch[]): Promise<void> =>
     task.run(async () => {
       const { signal } = outdated;
       try {
         const started = from ?? (await startSearches(gateway, signal));
         const after = await Promise.all(
-          started.map((each) => continueSearch(gateway, each, { text, since, before }, signal)),
+          started.map((each) =>
+            continueSearch(gateway, each, { text, since, before, logins: String(hasLogins) }, signal),
+          ),
         );
         if (!signal.aborted) setSearches(after);
       } catch (error) {
@@ -42,7 +48,12 @@ export function Audit(): JSX.Element {
     });
   const shown = (searches ?? [])
     .flatMap(({ name, lines }) =>
-      lines.map((line) => ({ ...line, member: name, effect: effectText(line), date: new Date(line.time) })),
+      lines.map((line) => ({
+        ...withLoginUser(line),
+        member: name,
+        effect: effectText(line),
+        date: new Date(line.time),
+      })),
     )
     // A member of release 0.3.0 ignores the range.
     .filter(({ time }) => (since === '' || time >= since) && (before === '' || time < before))
@@ -86,6 +97,7 @@ export function Audit(): JSX.Element {
               value={text}
               onInput={(event) => setText(event.currentTarget.value)}
             />
+            <Check label={t('audit.logins')} isOn={areLoginsWanted} onChange={setLoginsWanted} />
             <button type="button" onClick={() => setReloads(reloads + 1)}>
               {t('reload')}
             </button>
@@ -114,6 +126,9 @@ export function Audit(): JSX.Element {
               <tr>
                 <th scope="col">{t('audit.time')}</th>
                 <th scope="col">{t('login.user')}</th>
+                <th scope="col" class="if-wide">
+                  {t('audit.address')}
+                </th>
                 <th scope="col">{t('audit.call')}</th>
                 <th scope="col" class="if-wide">
                   {t('audit.result')}
@@ -128,11 +143,13 @@ export function Audit(): JSX.Element {
                 <tr key={`${member} ${number} ${date}`}>
                   <td class="time-of-day">{timeText(date)}</td>
                   <td title={`${from} → ${member}`}>{user ?? '–'}</td>
+                  <td class="id address if-wide">{from}</td>
                   <td class="id">
                     <span class="call">{method}</span>
                     {target !== undefined && <span class="muted"> {targetText(target)}</span>}
                     {result !== 'OK' && <span class="delete if-narrow">{result}</span>}
                     <div class="if-narrow">
+                      <div class="muted">{from}</div>
                       <div class="muted">{effect}</div>
                       <OneLine text={keys?.join(' ') ?? ''} />
                     </div>
@@ -152,6 +169,13 @@ export function Audit(): JSX.Element {
       {pager}
     </section>
   );
+}
+
+/** The caller of a login has no user yet. The log has the name that it gave as the target. */
+function withLoginUser(line: AuditLine): AuditLine {
+  const { target, ...rest } = line;
+  const user = target?.['user'];
+  return line.method === LOGIN_METHOD && typeof user === 'string' ? { ...rest, user } : line;
 }
 
 /** @returns an empty text if the field has no time */
