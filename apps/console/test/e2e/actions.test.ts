@@ -85,6 +85,8 @@ describe.skipIf(launchOptions === undefined)('the console does what it has shown
     expect(await web.page.getByRole('button', { name: /^Write/ }).isDisabled()).toBe(true);
     await web.page.unrouteAll({ behavior: 'ignoreErrors' });
     await web.page.getByLabel('Prefix for all keys').pressSequentially('/');
+    await see('Changed: 1');
+    await web.button('Show').first().click();
     await web.page.getByRole('cell', { name: 'precious' }).waitFor();
     // A press beside the dialog keeps what was typed.
     await web.page.mouse.click(5, 400);
