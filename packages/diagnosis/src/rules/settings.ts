@@ -27,7 +27,7 @@ export function* checkSettings({ running, members }: Cluster): Iterable<Finding>
       summary: 'Members run a release with known security or data safety problems',
       evidence: vulnerable.map(({ label, server }) => `${label}: ${versionOf(server)}`),
       remedy: [{ text: 'Check which advisories affect you, and upgrade' }],
-      guide: 'SECURITY.md#advisories',
+      guide: 'ADVISORIES.md',
     };
   }
   const clocks = running.flatMap(({ label, server: { clockOffsetMs: range } }) => (range ? [{ label, range }] : []));

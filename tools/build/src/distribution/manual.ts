@@ -11,7 +11,7 @@ export function manualFiles(): readonly (readonly [path: string, content: Uint8A
     readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
       .filter((name) => pattern.test(name))
       .map((name) => `${folder}/${name}`);
-  const pages = ['README.md', 'CHANGELOG.md', 'SECURITY.md', ...below('docs', /\.(md|png|svg)$/)];
+  const pages = ['README.md', 'CHANGELOG.md', 'SECURITY.md', 'ADVISORIES.md', ...below('docs', /\.(md|png|svg)$/)];
   const monitoring = below('ops', /(?<!\.test)\.(yml|json)$/);
   return [...pages, ...monitoring].map((path) => [path, readFileSync(join(root, path))]);
 }
