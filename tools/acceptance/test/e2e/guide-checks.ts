@@ -64,6 +64,9 @@ ssh 10.0.0.4 cat /etc/kontiki/shop/client.crt | cmp - cluster/shop/client.crt`,
     '## Adopt cluster deploy': `rm kontiki_2_all.deb && mv earlier.deb kontiki_1_all.deb
 ${new Runbook('docs/guides/upgrade.md').code('--allow-downgrade')}
 ${allRun(1)}`,
+    'The command also works on a member that was killed': `kontikictl cluster deploy --start m1
+ssh 10.0.0.1 journalctl --unit kontikid | grep 'has format 2 now'
+kontikictl endpoint health`,
   },
 };
 

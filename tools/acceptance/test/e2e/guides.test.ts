@@ -29,9 +29,6 @@ const ONLY_THOROUGH = [
   'proxies.md',
   'read-replicas.md',
   'short-lived-certificates.md',
-  'upgrade-to-0.2.0.md',
-  'upgrade-to-0.3.0.md',
-  'upgrade-to-0.4.0.md',
 ];
 
 /** Pages with terminal sessions, which use the server that the first one starts. */
