@@ -243,6 +243,12 @@ it('says whose settings it could not check', () => {
   expect(unchecked.join('\n')).toMatch(/Unsafe settings.* of c: .*etcd.*\nUnsafe settings.* of b: .*root/);
 });
 
+it('says that a peer port which admits only members needs no action', () => {
+  const { findings, unchecked } = diagnoseWith({ all: { peer: 'silent' } });
+  expect(findings).toEqual([]);
+  expect(unchecked).toContainEqual(expect.stringMatching(/^The peer URL of a, b.* c: .*needs no action if/));
+});
+
 it('accepts members that each serve the clients of their own machine', () => {
   const url = 'https://127.0.0.1:2379';
   const server: ServerFacts = {

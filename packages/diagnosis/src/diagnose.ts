@@ -123,7 +123,11 @@ function* uncheckedOf({ members, running, hasList }: Cluster): Iterable<string> 
       running.filter(({ server: { report } }) => report?.identityConflicts && !report.warnings && !report.peerErrors),
       'they need the role root, and a password is sent only to members that are named in --endpoints',
     ],
-    ['The peer URL', running.filter(({ peers }) => peers.some(({ failure }) => failure)), 'no response from here'],
+    [
+      'The peer URL',
+      running.filter(({ peers }) => peers.some(({ failure }) => failure)),
+      'no response from here, which needs no action if only members may reach that port',
+    ],
     [
       'The data',
       running.filter((member) => !isCompared(member)),

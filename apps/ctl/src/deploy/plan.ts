@@ -199,7 +199,9 @@ class Planner {
       this.#warnings.push(`Authentication is disabled. To enable it, run \`${wanted.command('cluster enable-auth')}\``);
     }
     if (!wanted.services.some(({ role }) => role === 'backup')) {
-      this.#warnings.push(`The folder has no backup in ${DEPLOY_FILE}: see docs/guides/back-up-and-restore.md`);
+      this.#warnings.push(
+        `This command manages no backup, because the folder has none in ${DEPLOY_FILE}. Unless you run one yourself, see docs/guides/back-up-and-restore.md`,
+      );
     }
     if (target === undefined) return;
     const { service, facts, isRunning, title } = target;

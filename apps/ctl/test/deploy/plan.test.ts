@@ -259,6 +259,12 @@ describe('the backup', () => {
     expect(plan(w, { start: ['backup'] }).lines).toHaveLength(2);
   });
 
+  it('may be one that the operator runs, if the folder has none', () => {
+    const w = world();
+    Reflect.deleteProperty(w.folder, 'backup');
+    expect(plan(w).warnings).toEqual([expect.stringMatching(/manages no backup.*Unless you run one yourself/)]);
+  });
+
   it("causes a warning on a member's disk, and restarts with that machine's package", () => {
     const w = world();
     w.backupMachine = '10.0.0.2';
