@@ -62,7 +62,8 @@ it('the pages and headings that releases up to 0.4.0 print still exist', () => {
 });
 
 it('the pages and headings that the programs, alert rules and deployments name exist', () => {
-  const link = '(docs/((guides|reference)/[a-z0-9.-]+|troubleshooting|production-checklist)|ADVISORIES)\\.md(#[a-z0-9-]+)?';
+  const link =
+    '(docs/((guides|reference)/[a-z0-9.-]+|troubleshooting|production-checklist)|ADVISORIES)\\.md(#[a-z0-9-]+)?';
   const args = ['grep', '-ohE', link, '--', 'apps/*/src/*', 'packages/*/src/*', 'ops', 'deploy', ':!*.test.*'];
   const links = execFileSync('git', args, { cwd: repositoryRoot, encoding: 'utf8' }).trim().split('\n');
   expect(links.filter(isDead)).toEqual([]);

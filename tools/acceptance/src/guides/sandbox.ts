@@ -6,7 +6,18 @@ import { machinesOf, prepareMachines } from './machines.js';
 import type { Programs } from './programs.js';
 
 /** Folders of a usual machine, which the sandbox has too. */
-const FOLDERS = ['etc/default', 'mnt', 'opt', 'srv', 'tmp', 'var/backups', 'var/lib', 'var/log', 'var/tmp'];
+const FOLDERS = [
+  'etc/default',
+  'etc/systemd/system',
+  'mnt',
+  'opt',
+  'srv',
+  'tmp',
+  'var/backups',
+  'var/lib',
+  'var/log',
+  'var/tmp',
+];
 const ABSOLUTE_PATH = /(?<![\w/.})~-])\/(?=(?:etc|mnt|opt|srv|tmp|usr\/share\/kontiki|var)\/)/g;
 
 /** Ports behind a loopback address, and etcd's usual ones wherever they are: 2379, 2380, 12380, 22379 … */

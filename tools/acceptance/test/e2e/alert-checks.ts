@@ -20,8 +20,7 @@ ${issueCertificate}
 ${configure}
 ${addCertificate}
 sed -i '/^ *for: /d; s/scrape_interval: 5s/scrape_interval: 2s/; s/: 5s/: 1s/' /etc/prometheus-kontiki/*.yml
-${startPrometheus}
-prometheus_pid=$!`;
+${startPrometheus}`;
 
 /** Certificates are backdated by a day, so this one is near the end of its lifetime. */
 const EXPIRE_SOON = 'kontikictl cert renew m1 --valid-for 1h; kontikictl cluster deploy';
@@ -60,7 +59,7 @@ ${commandsOf('expired-certificates.md#certificates-made-by-cluster-init').at(-1)
 ends 'KontikiCertificate.*'
 all_have greeting hello
 # As a client with a certificate of the old CA, it would block the rotation.
-kill -9 $prometheus_pid`,
+systemctl kill --signal KILL prometheus-kontiki`,
   },
 };
 

@@ -3,6 +3,9 @@
 name=${!#}
 unit=$MACHINE/units/$name
 [[ $name = *.timer ]] || unit+=.service
+# A unit that the guide has written has the sandbox's paths already.
+prefix=$MACHINE
+if [ -e "$MACHINE/etc/systemd/system/$name.service" ]; then unit=$MACHINE/etc/systemd/system/$name.service prefix=; fi
 if [ ! -e "$unit" ]; then
   [ "$1" = show ] || fail "Unit $name not found."
   printf 'LoadState=not-found\nActiveState=inactive\n'
@@ -11,7 +14,7 @@ fi
 log=$MACHINE/var/log/$name.log
 state=$MACHINE/$name
 
-setting() { sed -n "s/^$1=//p" "$unit" | tr -d '"' | sed -E "s#/(etc|var)/#$MACHINE&#g"; }
+setting() { sed -n "s/^$1=//p" "$unit" | tr -d '"' | sed -E "s#/(etc|var)/#$prefix&#g"; }
 
 unquote() { sed -E '/^\w*="/ { s/="(.*)"$/=\1/; s/\\(["\\$`])/\1/g }'; }
 
