@@ -4,6 +4,18 @@ import { GLOBAL_FLAGS } from './global-flags.js';
 import { commandTree } from './tree.js';
 
 const COMMON = 'Common flags';
+/** Commands that another page explains in full. The reference links to it instead of repeating their `--help`. */
+const EXPLAINED_IN: Readonly<Record<string, string>> = {
+  'backup restore': '[Back up and restore](../guides/back-up-and-restore.md)',
+  'backup run': '[How backups work](backups.md)',
+  'cert replace-ca': '[Replace the CA](../guides/tls.md#replace-the-ca)',
+  'cluster deploy': '[cluster deploy](deploy.md)',
+  doctor: '[Diagnosing a cluster](doctor.md)',
+  'kv export': '[Export](import-export.md#export)',
+  'kv import': '[What an import does](import-export.md#what-an-import-does)',
+  'member rebuild': '[Rebuilding a member](membership.md#rebuilding-a-member)',
+  'quota set': '[Quotas by prefix](quotas.md)',
+};
 
 /** Generates docs/reference/kontikictl.md from the table of commands. */
 export function commandReference(): string {
@@ -59,7 +71,7 @@ function describe(command: Command, parents: readonly string[], described: Map<s
   return [
     `### ${path.join(' ')}`,
     ...(command.load === undefined || usage === path.join(' ') ? [] : [`\`${usage}\``]),
-    ...explain(command),
+    ...explain(command, EXPLAINED_IN[path.join(' ')]),
     ...describeFlags(flagsOf(command), path.join(' '), described),
     ...(rows.length === 0 ? [] : [table('Command', rows)]),
     ...children.filter((child) => !isBrief(child)).flatMap((child) => describe(child, path, described)),
@@ -83,9 +95,10 @@ function describeFlags(flags: readonly Flag[], heading: string, described: Map<s
 }
 
 /** A description of several lines keeps its layout. It follows the summary, unless both begin alike. */
-function explain(command: Command): readonly string[] {
+function explain(command: Command, link: string | undefined): readonly string[] {
   const text = textOf(command);
   const sentence = (line: string): string => wrap(`${escapeMarkdown(line)}.`);
+  if (link !== undefined) return [`${sentence(command.summary)}\nSee ${link}.`];
   if (!text.includes('\n')) return [sentence(text)];
   const repeatsSummary = text.split(' ')[0] === command.summary.split(' ')[0];
   return [...(repeatsSummary ? [] : [sentence(command.summary)]), codeBlock(text)];
