@@ -57,7 +57,7 @@ catalog:
   yaml: 2.9.1
 
 # What every package may use without declaring it: the tools of tools/build/package.json, the harness and the
-# simulator. The root cannot have devDependencies; docs/internals/build.md says why.
+# simulator. The root cannot have devDependencies; tools/build/README.md says why.
 publicHoistPattern:
   - "@kontiki-tools/build"
   - "@kontiki-tools/harness"

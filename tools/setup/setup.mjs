@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 // Installs pnpm and the dependencies, has turbo build what the stage needs, and hands over to a command. It only uses
-// Node's modules, because it runs in a new clone. See docs/internals/build.md.
+// Node's modules, because it runs in a new clone. See tools/build/README.md.
 //
 //   node tools/setup/setup.mjs STAGE [COMMAND...]
 import { spawn } from 'node:child_process';

@@ -1,4 +1,4 @@
-/** The simulator's members and checks, for scripted tests. See docs/internals/simulator.md. */
+/** The simulator's members and checks, for scripted tests. See tools/sim/README.md. */
 export { GrpcChannel } from './cluster/grpc-channel.js';
 export { removeTree } from './cluster/member-ports.js';
 export { SimulatedCluster } from './scripted/cluster.js';
