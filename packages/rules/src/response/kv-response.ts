@@ -9,7 +9,6 @@ import {
   PreencodedRangeResponse,
   putBytesField,
   putFieldHead,
-  putNumberField,
 } from '@kontiki/proto';
 import {
   DeleteRangeResponseTag,
@@ -51,7 +50,7 @@ const OP_TAGS = {
 /** Measures the response to a request. Throws `CORRUPT`. */
 export function* measureResponse(outcome: KvOutcome, options: KvResponseOptions): Steps<WholeMessage | PlannedMessage> {
   const builder = new ResponseBuilder(options, countRanges(outcome), getsOf(outcome));
-  const summary = yield* builder.add(outcome, options.header);
+  const summary = yield* builder.add(outcome);
   const { parts, byteLength, isWhole } = builder;
   if (!isWhole)
     return new PlannedMessage(
@@ -70,10 +69,14 @@ function countRanges(outcome: KvOutcome): number {
 }
 
 /** The single keys whose current or previous values are returned. */
-function getsOf(outcome: KvOutcome): readonly Selection[] {
-  if (outcome.kind === 'txn') return outcome.results.flatMap(getsOf);
+function getsOf(outcome: KvOutcome, gets: Selection[] = []): readonly Selection[] {
+  if (outcome.kind === 'txn') {
+    for (const result of outcome.results) getsOf(result, gets);
+    return gets;
+  }
   const selection = outcome.kind === 'range' ? outcome.read : outcome.previous;
-  return selection?.range.single && !selection.plan.keysOnly && !selection.plan.countOnly ? [selection] : [];
+  if (selection?.range.single && !selection.plan.keysOnly && !selection.plan.countOnly) gets.push(selection);
+  return gets;
 }
 
 /** Encoded bytes; a number or the length of a message, with its tag; or the entries of a read. */
@@ -91,8 +94,8 @@ interface Entries {
 }
 
 class ResponseBuilder {
-  readonly parts: Part[] = [];
-  byteLength = 0;
+  readonly parts: Part[];
+  byteLength: number;
   /** Of the entries. */
   heldBytes = 0;
   readonly #options: KvResponseOptions;
@@ -100,6 +103,8 @@ class ResponseBuilder {
   readonly #gets: readonly Selection[];
 
   constructor(options: KvResponseOptions, ranges: number, gets: readonly Selection[]) {
+    this.parts = [options.header];
+    this.byteLength = options.header.length;
     this.#options = options;
     this.#ranges = ranges;
     this.#gets = gets;
@@ -109,10 +114,8 @@ class ResponseBuilder {
     return this.heldBytes <= this.#options.maxWholeBytes;
   }
 
-  /** Adds the fields of a response. @returns the response without its entries, for logs */
-  *add(outcome: KvOutcome, header: Uint8Array): Steps<object> {
-    this.parts.push(header);
-    this.byteLength += header.length;
+  /** Adds the fields of a response, after its header. @returns the response without its entries, for logs */
+  *add(outcome: KvOutcome): Steps<object> {
     switch (outcome.kind) {
       case 'range': {
         const { more, count } = yield* this.#entries(RangeResponseTag.kvs, outcome.read);
@@ -130,31 +133,28 @@ class ResponseBuilder {
       case 'txn': {
         this.#number(TxnResponseTag.succeeded, outcome.succeeded ? 1 : 0);
         const responses: object[] = [];
-        for (const result of outcome.results) responses.push(yield* this.#operation(result));
+        for (const result of outcome.results) {
+          const outer: FieldHead = { tag: TxnResponseTag.responses, value: 0 };
+          const inner: FieldHead = { tag: OP_TAGS[result.kind], value: 0 };
+          this.parts.push(outer, inner);
+          const start = this.byteLength;
+          this.#innerHeader(result);
+          responses.push({ response: { $case: ResponseOpTag[inner.tag], value: yield* this.add(result) } });
+          inner.value = this.byteLength - start;
+          outer.value = bytesFieldBytes(inner.value);
+          this.byteLength = start + bytesFieldBytes(outer.value);
+        }
         return { succeeded: outcome.succeeded, responses };
       }
     }
   }
 
   /** As in etcd, inner responses have a header with only the revision, and nested transactions an empty one. */
-  *#operation(outcome: KvOutcome): Steps<object> {
-    const outer: FieldHead = { tag: TxnResponseTag.responses, value: 0 };
-    const inner: FieldHead = { tag: OP_TAGS[outcome.kind], value: 0 };
+  #innerHeader(outcome: KvOutcome): void {
     const revision = outcome.kind === 'txn' ? 0 : outcome.revision;
-    const header = new Uint8Array(bytesFieldBytes(numberFieldBytes(revision)));
-    putNumberField(
-      header,
-      putFieldHead(header, 0, TxnResponseTag.header, header.length - 2),
-      ResponseHeaderTag.revision,
-      revision,
-    );
-    this.parts.push(outer, inner);
-    const start = this.byteLength;
-    const value = yield* this.add(outcome, header);
-    inner.value = this.byteLength - start;
-    outer.value = bytesFieldBytes(inner.value);
-    this.byteLength = start + bytesFieldBytes(outer.value);
-    return { response: { $case: ResponseOpTag[inner.tag], value } };
+    this.parts.push({ tag: TxnResponseTag.header, value: numberFieldBytes(revision) });
+    this.byteLength += bytesFieldBytes(0);
+    this.#number(ResponseHeaderTag.revision, revision);
   }
 
   #number(tag: number, value: number): void {
