@@ -78,7 +78,7 @@ export function parseArguments(argv: readonly string[]): Arguments {
   }
   const defaults = quick
     ? { runs: 1, seconds: 1, steadySeconds: 2, warmUp: 1, warmUpWrites: 200, keys: 20_000, kills: 3, gigabytes: 0.02 }
-    : { runs: 3, seconds: 3, steadySeconds: 25, warmUp: 2, warmUpWrites: 30_000, keys: 1_000_000, kills: 20 };
+    : { runs: 3, seconds: 3, steadySeconds: 25, warmUp: 2, warmUpWrites: 20_000, keys: 1_000_000, kills: 20 };
   return {
     only: loadsOf(SUITES[suite]),
     ...(given.only === undefined && { suite: SUITES[suite] }),
@@ -110,7 +110,7 @@ function command(): Command {
       'seconds of load before a run, repeated until the rate is steady (default: 2, quick 1)',
       positive,
     )
-    .option('--warm-up-writes <n>', "writes before Kubernetes' traffic and `stm` (default: 30,000, quick 200)", count)
+    .option('--warm-up-writes <n>', "writes before Kubernetes' traffic and `stm` (default: 20,000, quick 200)", count)
     .option('--connections <n>', 'connections', count, 100)
     .option('--streams <n>', 'requests in flight on each connection; lists always have one', count, 10)
     .option('--quick', 'few short runs, to check that everything works; the figures are meaningless', false)
