@@ -243,18 +243,6 @@ describe('durable writes', () => {
     await expect([...ofZeros][0]!.size()).rejects.toMatchObject({ code: 'EBADF' });
   });
 
-  it('of zeros follow small pieces that are not synced, so the device gets one request', async () => {
-    const durable: number[] = [];
-    const fileSystem = withDurableWrites(disk, (_kind, _file, bytes) => void durable.push(bytes!.length));
-    const wal = await Wal.create(options(fileSystem, { segmentBytes: 1 << 20 }));
-    disk.before = (operation) => void (isData(operation) && log.push(operation.kind));
-    await wal.append([record(2, 'a')], sync);
-    await tick();
-    expect(disk.contents(FIRST)).toHaveLength(1 << 20);
-    expect([durable.length, log.filter((kind) => kind === 'datasync').length]).toEqual([2, 2]);
-    expect(log.filter((kind) => kind === 'write').length).toBeGreaterThan(10);
-  });
-
   it('end the log if they fail', async () => {
     const wal = await create({ fileSystem: withDurableWrites(disk) });
     await tick();
@@ -474,22 +462,6 @@ describe('preallocated space', () => {
     await wal.close();
     expect(disk.contents(FIRST)).toHaveLength(decodeSegment(disk.contents(FIRST), 0).end);
     expect((await readAll(disk)).texts).toHaveLength(3);
-  });
-
-  it.each([false, true])('is finished at once if a batch waits for it (durable writes: %s)', async (isDurable) => {
-    const wal = await Wal.create(options(isDurable ? withDurableWrites(disk) : disk, { segmentBytes: 1 << 20 }));
-    const blocked = new Deferred<void>();
-    let writes = 0;
-    disk.before = ({ kind }) => (kind === 'write' && ++writes === 3 ? blocked.promise : undefined);
-    await wal.append([record(2, 'a')], sync);
-    await tick();
-    const waiting = wal.append([record(2, 'b'.repeat(100_000))], sync);
-    await tick();
-    blocked.resolve();
-    await waiting;
-    expect(writes).toBeLessThan(10);
-    await wal.close();
-    expect((await readAll(disk)).texts).toEqual(['2:a', `2:${'b'.repeat(100_000)}`]);
   });
 
   it('never overwrites records that are written at the same time', async () => {

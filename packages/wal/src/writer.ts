@@ -1,4 +1,4 @@
-import { assert, Deferred, type FileSystem, type Logger, noopLogger } from '@kontiki/std';
+import { assert, Deferred, type File, type FileSystem, type Logger, noopLogger } from '@kontiki/std';
 import { assertWritable, BatchEncoder } from './batch.js';
 import { join } from './directory.js';
 import { fullDisk, WalError } from './errors.js';
@@ -9,18 +9,15 @@ import { headOf } from './head.js';
 import { SEGMENT_BYTES, type WalOptions } from './options.js';
 import { createSegment, type OpenSegment } from './segment-file.js';
 import { makeSegment, type Segment } from './segment-name.js';
-import { PREALLOCATED_BYTES, writeZeros } from './write-zeros.js';
 
 /** Maximum bytes of a batch, unless a single append is larger. */
 const MAX_BATCH_BYTES = 4 * 1024 * 1024;
+/** Amount of zeros that are preallocated after the records. Measured: see docs/format.md. */
+const PREALLOCATED_BYTES = 1024 * 1024;
 /** With larger batches on average, writing every byte twice takes longer than writing a new file size with each batch. */
 const MAX_PREALLOCATED_BATCH_BYTES = 128 * 1024;
 /** The weight of the last batch in that average. */
 const BATCH_WEIGHT = 1 / 8;
-/** Zeros are written in pieces of at least this size. */
-const MIN_PIECE_BYTES = 16 * 1024;
-/** A busy process writes one piece and one batch in each iteration of its event loop, and the zeros must stay ahead. */
-const BATCHES_PER_PIECE = 4;
 
 export interface AppendOptions {
   /** Whether to resolve only when the records, and all before them, are durable. Otherwise once the kernel has them. */
@@ -61,7 +58,6 @@ export class Writer {
   #running: Promise<void> | undefined;
   #preallocation: Promise<void> | undefined;
   #preallocationFailed = false;
-  #isPreallocationAwaited = false;
   #averageBatchBytes = 0;
   #failure: WalError | undefined;
   #closed: Promise<void> | undefined;
@@ -121,7 +117,7 @@ export class Writer {
     await this.#running;
     const current = this.#current;
     try {
-      await this.#finishPreallocation();
+      await this.#preallocation;
       if (this.#failure === undefined) await this.#writeFinalMarker(current);
     } finally {
       await current.file.close();
@@ -187,7 +183,7 @@ export class Writer {
       const mark = this.#sync && current.durable === current.offset && !current.endsWithMarker;
       const { chunks, bytes, chain } = this.#encoder.encode(groups, current.chain, mark ? 'before' : 'none');
       // Zeros that are being written to the same offsets would overwrite the records.
-      if (current.offset + bytes > current.reserved) await this.#finishPreallocation();
+      if (current.offset + bytes > current.reserved) await this.#preallocation;
       const started = this.#options.clock.monotonic();
       try {
         const writing = current.file.write(chunks, current.offset);
@@ -237,9 +233,7 @@ export class Writer {
     if (current.reserved - current.offset >= PREALLOCATED_BYTES / 2 || current.reserved >= this.#segmentBytes) return;
     const bytes = Math.min(PREALLOCATED_BYTES, this.#segmentBytes - current.reserved);
     const end = current.reserved + bytes;
-    const range = { position: current.reserved, bytes, pieceBytes: () => this.#pieceBytes() };
-    this.#isPreallocationAwaited = false;
-    this.#preallocation = writeZeros(this.#fileSystem, current.file, range).then(
+    this.#preallocation = this.#writeZeros(current.file, bytes, current.reserved).then(
       () => {
         current.reserved = Math.max(current.reserved, end);
         this.#preallocation = undefined;
@@ -253,20 +247,26 @@ export class Writer {
     );
   }
 
-  #pieceBytes(): number {
-    if (this.#isPreallocationAwaited) return Number.POSITIVE_INFINITY;
-    return MIN_PIECE_BYTES * Math.max(1, Math.ceil((BATCHES_PER_PIECE * this.#averageBatchBytes) / MIN_PIECE_BYTES));
-  }
-
-  /** Has the remaining zeros written at once. */
-  #finishPreallocation(): Promise<void> | undefined {
-    this.#isPreallocationAwaited = true;
-    return this.#preallocation;
+  /**
+   * Linux reports a failed write-back once for each descriptor. With durable writes the zeros therefore get one of their own: they must not
+   * take the error of records that are written at the same time.
+   */
+  async #writeZeros(file: File, bytes: number, position: number): Promise<void> {
+    const zeros = [ZEROS.subarray(0, bytes)];
+    if (file.hasDurableWrites !== true) return file.write(zeros, position);
+    const own = await this.#fileSystem.open(file.path, 'write', { prefersDurableWrites: true });
+    try {
+      // The directory may have been moved, and another log put in its place.
+      if ((await own.size()) !== position) throw new Error('the name belongs to another file now');
+      await own.write(zeros, position);
+    } finally {
+      await own.close();
+    }
   }
 
   async #startSegment(position: number, head: readonly WalRecord[]): Promise<void> {
     const old = this.#current;
-    await this.#finishPreallocation();
+    await this.#preallocation;
     if (this.#sync && old.durable < old.offset) await this.#datasync(old);
     await old.file.truncate(old.offset);
     const segment = makeSegment(old.segment.sequence + 1, position, this.#options.suffix);
@@ -297,6 +297,8 @@ export class Writer {
     for (const { done } of this.#pending.splice(0)) done.reject(this.#failure);
   }
 }
+
+const ZEROS = new Uint8Array(PREALLOCATED_BYTES);
 
 function poisoned(path: string, cause: unknown): WalError {
   return new WalError('WAL_POISONED', `${path} could not be written: ${String(cause)}`, { cause });

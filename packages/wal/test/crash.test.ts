@@ -70,14 +70,11 @@ class History {
   #after = 0;
   #crashed: MemoryFileSystem | undefined;
 
-  constructor(
-    readonly hasDurableWrites: boolean,
-    readonly segmentBytes = 1500,
-  ) {}
+  constructor(readonly hasDurableWrites: boolean) {}
 
   options() {
     return options(this.hasDurableWrites ? withDurableWrites(this.disk) : this.disk, {
-      segmentBytes: this.segmentBytes,
+      segmentBytes: 1500,
       from: this.released,
       head: () => [{ type: HEAD, data: Buffer.from(`${this.appended.length}`) }],
     });
@@ -199,14 +196,5 @@ it.each([false, true])('keeps acknowledged records through any sequence of crash
   fc.assert(
     fc.asyncProperty(fc.array(step, { maxLength: 60, size: 'max' }), (steps) => new History(isDurable).run(steps)),
     { numRuns: 400 },
-  ),
-);
-
-it.each([false, true])('keeps them while zeros are written in several pieces (durable writes: %s)', (isDurable) =>
-  fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 12, size: 'max' }), (steps) =>
-      new History(isDurable, 50_000).run(steps),
-    ),
-    { numRuns: 100 },
   ),
 );
