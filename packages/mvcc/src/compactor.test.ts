@@ -217,7 +217,7 @@ describe('a compaction whose steps take time', () => {
     return { store, rests };
   }
 
-  it('rests, but not longer for a larger store', async () => {
+  it('rests, but no longer for a larger store', async () => {
     const restsOf = async (keys: number) => {
       const { store, rests } = await openSlow(keys);
       await store.compact(store.revision).done;

@@ -5,9 +5,9 @@ import type { PauseRead } from './types.js';
 const SLICE_MS = 2;
 /**
  * A write takes several event-loop iterations on each member, and would wait for a slice in each of them. So work that
- * all members begin at once has shorter slices, with rests in which a whole write can finish.
+ * all members begin at once has shorter slices, with rests between them.
  */
-const PACED = { sliceMs: 1, restMs: 24 };
+const PACED = { sliceMs: 1, restMs: 8 };
 /** After so many rests the work goes on at full speed, because it must keep up with the writes to a large store. */
 const MAX_RESTS = 250;
 
@@ -20,7 +20,7 @@ export class TimeSlicer {
   #startedMs: number;
   #restsLeft = 0;
 
-  /** For work that is not urgent. Its rests delay it by six seconds at most. */
+  /** For work that is not urgent. Its rests delay it by two seconds at most. */
   static paced(clock: Clock): TimeSlicer {
     const slices = new TimeSlicer(clock);
     slices.#restsLeft = MAX_RESTS;
