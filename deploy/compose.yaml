@@ -17,9 +17,9 @@ x-member: &member
     options: { max-size: 20m, max-file: "5" }
 
 x-environment: &environment
+  ETCD_LISTEN_CLIENT_URLS: http://0.0.0.0:2379
   # The console is off by default on an address other than loopback.
   ETCD_CONSOLE: "on"
-  ETCD_LISTEN_CLIENT_URLS: http://0.0.0.0:2379
   ETCD_LISTEN_PEER_URLS: http://0.0.0.0:2380
   ETCD_INITIAL_CLUSTER: m1=http://m1:2380,m2=http://m2:2380,m3=http://m3:2380
 
