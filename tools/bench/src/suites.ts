@@ -15,7 +15,7 @@ export interface Suite {
 }
 
 /** A suite is stopped then. What it has finished is kept. */
-export const MAX_SUITE_MINUTES = 90;
+export const MAX_SUITE_MINUTES = 105;
 
 export const SUITES: Readonly<Record<'main' | 'large', Suite>> = {
   main: {
