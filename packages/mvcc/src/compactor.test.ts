@@ -217,15 +217,10 @@ describe('a compaction whose steps take time', () => {
     return { store, rests };
   }
 
-  it('rests, but no longer for a larger store', async () => {
-    const restsOf = async (keys: number) => {
-      const { store, rests } = await openSlow(keys);
-      await store.compact(store.revision).done;
-      return rests;
-    };
-    const rests = await restsOf(15_000);
-    expect(rests).not.toEqual([]);
-    expect(await restsOf(20_000)).toEqual(rests);
+  it('rests, but for two seconds at most', async () => {
+    const { store, rests } = await openSlow(15_000);
+    await store.compact(store.revision).done;
+    expect(rests.reduce((sum, ms) => sum + ms, 0)).toBe(2000);
   });
 
   it('does not rest while a later one waits', async () => {

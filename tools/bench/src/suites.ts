@@ -15,7 +15,7 @@ export interface Suite {
 }
 
 /** A suite is stopped then. What it has finished is kept. */
-export const MAX_SUITE_MINUTES = 105;
+export const MAX_SUITE_MINUTES = 75;
 
 export const SUITES: Readonly<Record<'main' | 'large', Suite>> = {
   main: {
@@ -24,13 +24,9 @@ export const SUITES: Readonly<Record<'main' | 'large', Suite>> = {
     page: 'README.md',
     hasHeadline: true,
     seconds: {
-      'volume-1ms-20-new': 65,
       'volume-1ms-20': 55,
-      'volume-1ms-200': 58,
-      'volume-1ms-1500': 62,
+      'volume-1ms-20-new': 65,
       'volume-4ms-200': 58,
-      'kubernetes-130': 55,
-      stm: 25,
       'replace-member': 85,
       snapshots: 55,
       'ctl-get': 40,

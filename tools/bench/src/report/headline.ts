@@ -7,7 +7,6 @@ const ROWS: readonly (readonly [load: string, figure: string, title: string])[] 
   ['volume-1ms-20', 'p50Ms', 'median write latency, Kubernetes traffic of 20 writes/s on 1 ms volumes, ms'],
   ['volume-4ms-200', 'p50Ms', 'median write latency, Kubernetes traffic of 200 writes/s on 4 ms volumes, ms'],
   ['volume-1ms-20', 'memberCpuSeconds', 'CPU time of a warm member during the run at 20 writes/s, s'],
-  ['volume-1ms-20-new', 'memberCpuSeconds', 'CPU time of a new member in its first minute at 20 writes/s, s'],
   ['fail-over', 'medianPauseMs', 'pause in writes after the leader is killed, ms'],
   ['replace-member', 'servesSeconds', 'time until a new member serves 1 GB, during 1,000 puts/s on 1 ms volumes, s'],
   ['snapshots', 'restoreSeconds', 'time to restore a snapshot of 1 GB, s'],

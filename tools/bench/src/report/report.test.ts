@@ -52,7 +52,7 @@ function openRoot(): { readonly root: string; read(path: string): string } {
   return { root, read: (path) => readFileSync(join(root, path), 'utf8') };
 }
 
-it('the README gets a few rows of single figures, with wins and losses, and keeps its other text', () => {
+it('the README gets at most eight rows of single figures, with wins and losses, and keeps its other text', () => {
   const { root, read } = openRoot();
   const parts = (): string[] => read('README.md').split(/<!-- (?:Written by .*|End of the figures.) -->/);
   const [before, , after] = parts();
@@ -64,7 +64,7 @@ it('the README gets a few rows of single figures, with wins and losses, and keep
     .filter((line) => line.startsWith('|'));
   expect(rows[0]).toBe('| on 2 cores, with fsync | Kontiki on Node 24 | etcd 3.7.4 | Kontiki is |');
   expect(rows.slice(2).map((row) => row.split(' | ').slice(1).join(' '))).toEqual([
-    ...Array(7).fill('1,000 3,000 3.0 times better |'),
+    ...Array(6).fill('1,000 3,000 3.0 times better |'),
     ...Array(2).fill('1,000 3,000 3.0 times worse |'),
   ]);
 });
