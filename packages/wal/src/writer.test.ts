@@ -243,6 +243,38 @@ describe('durable writes', () => {
     await expect([...ofZeros][0]!.size()).rejects.toMatchObject({ code: 'EBADF' });
   });
 
+  it('of zeros follow small pieces that are not synced, so the device gets one request', async () => {
+    const durable: number[] = [];
+    const fileSystem = withDurableWrites(disk, (_kind, _file, bytes) => void durable.push(bytes!.length));
+    const wal = await Wal.create(options(fileSystem, { segmentBytes: 1 << 20 }));
+    disk.before = (operation) => void (isData(operation) && log.push(operation.kind));
+    await wal.append([record(2, 'a')], sync);
+    await tick();
+    expect(disk.contents(FIRST)).toHaveLength(1 << 20);
+    expect([durable.length, log.filter((kind) => kind === 'datasync').length]).toEqual([2, 2]);
+    expect(log.filter((kind) => kind === 'write').length).toBeGreaterThan(10);
+  });
+
+  it('of records wait for a slow piece of zeros, also if another piece has failed', async () => {
+    const wal = await Wal.create(options(withDurableWrites(disk), { segmentBytes: 1 << 20 }));
+    const slow = new Deferred<void>();
+    let writes = 0;
+    disk.before = ({ kind }) => {
+      if (kind !== 'write') return undefined;
+      if (++writes === 3) throw new Error('the disk is full');
+      return writes === 2 ? slow.promise : undefined;
+    };
+    await wal.append([record(2, 'a')], sync);
+    await tick();
+    const waiting = note('b', wal.append([record(2, 'b')], sync));
+    await tick();
+    expect(log).toEqual([]);
+    slow.resolve();
+    await waiting;
+    await wal.close();
+    expect((await readAll(disk)).texts).toEqual(['2:a', '2:b']);
+  });
+
   it('end the log if they fail', async () => {
     const wal = await create({ fileSystem: withDurableWrites(disk) });
     await tick();

@@ -1,4 +1,4 @@
-import { assert, Deferred, type File, type FileSystem, type Logger, noopLogger } from '@kontiki/std';
+import { assert, Deferred, type FileSystem, type Logger, noopLogger } from '@kontiki/std';
 import { assertWritable, BatchEncoder } from './batch.js';
 import { join } from './directory.js';
 import { fullDisk, WalError } from './errors.js';
@@ -9,11 +9,10 @@ import { headOf } from './head.js';
 import { SEGMENT_BYTES, type WalOptions } from './options.js';
 import { createSegment, type OpenSegment } from './segment-file.js';
 import { makeSegment, type Segment } from './segment-name.js';
+import { PREALLOCATED_BYTES, writeZeros } from './write-zeros.js';
 
 /** Maximum bytes of a batch, unless a single append is larger. */
 const MAX_BATCH_BYTES = 4 * 1024 * 1024;
-/** Amount of zeros that are preallocated after the records. Measured: see docs/format.md. */
-const PREALLOCATED_BYTES = 1024 * 1024;
 /** With larger batches on average, writing every byte twice takes longer than writing a new file size with each batch. */
 const MAX_PREALLOCATED_BATCH_BYTES = 128 * 1024;
 /** The weight of the last batch in that average. */
@@ -233,7 +232,8 @@ export class Writer {
     if (current.reserved - current.offset >= PREALLOCATED_BYTES / 2 || current.reserved >= this.#segmentBytes) return;
     const bytes = Math.min(PREALLOCATED_BYTES, this.#segmentBytes - current.reserved);
     const end = current.reserved + bytes;
-    this.#preallocation = this.#writeZeros(current.file, bytes, current.reserved).then(
+    const range = { position: current.reserved, bytes, batchBytes: this.#averageBatchBytes };
+    this.#preallocation = writeZeros(this.#fileSystem, current.file, range).then(
       () => {
         current.reserved = Math.max(current.reserved, end);
         this.#preallocation = undefined;
@@ -245,23 +245,6 @@ export class Writer {
         this.#logger.warn('cannot preallocate space for the log', { file: current.file.path, error: String(error) });
       },
     );
-  }
-
-  /**
-   * Linux reports a failed write-back once for each descriptor. With durable writes the zeros therefore get one of their own: they must not
-   * take the error of records that are written at the same time.
-   */
-  async #writeZeros(file: File, bytes: number, position: number): Promise<void> {
-    const zeros = [ZEROS.subarray(0, bytes)];
-    if (file.hasDurableWrites !== true) return file.write(zeros, position);
-    const own = await this.#fileSystem.open(file.path, 'write', { prefersDurableWrites: true });
-    try {
-      // The directory may have been moved, and another log put in its place.
-      if ((await own.size()) !== position) throw new Error('the name belongs to another file now');
-      await own.write(zeros, position);
-    } finally {
-      await own.close();
-    }
   }
 
   async #startSegment(position: number, head: readonly WalRecord[]): Promise<void> {
@@ -297,8 +280,6 @@ export class Writer {
     for (const { done } of this.#pending.splice(0)) done.reject(this.#failure);
   }
 }
-
-const ZEROS = new Uint8Array(PREALLOCATED_BYTES);
 
 function poisoned(path: string, cause: unknown): WalError {
   return new WalError('WAL_POISONED', `${path} could not be written: ${String(cause)}`, { cause });

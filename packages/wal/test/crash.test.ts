@@ -70,11 +70,14 @@ class History {
   #after = 0;
   #crashed: MemoryFileSystem | undefined;
 
-  constructor(readonly hasDurableWrites: boolean) {}
+  constructor(
+    readonly hasDurableWrites: boolean,
+    readonly segmentBytes = 1500,
+  ) {}
 
   options() {
     return options(this.hasDurableWrites ? withDurableWrites(this.disk) : this.disk, {
-      segmentBytes: 1500,
+      segmentBytes: this.segmentBytes,
       from: this.released,
       head: () => [{ type: HEAD, data: Buffer.from(`${this.appended.length}`) }],
     });
@@ -198,3 +201,9 @@ it.each([false, true])('keeps acknowledged records through any sequence of crash
     { numRuns: 400 },
   ),
 );
+
+it('keeps them while zeros are written in several pieces', () =>
+  fc.assert(
+    fc.asyncProperty(fc.array(step, { maxLength: 12, size: 'max' }), (steps) => new History(true, 50_000).run(steps)),
+    { numRuns: 100 },
+  ));
