@@ -120,11 +120,11 @@ function command(): Command {
     .option('--kills <n>', 'kills of the leader in fail-over (default: 20, quick 3)', count)
     .option(
       '--gigabytes <n>',
-      'values of replace-member and snapshots (default: 1) and ctl-get (0.2); quick 0.02',
+      'values of replace-member and snapshots (default: 1) and ctl-get (0.2), and the scale of everyday; quick 0.02',
       positive,
     )
     .addOption(
-      new Option('--save', 'replace all published figures of the suite; with --steps, the picture')
+      new Option('--save', 'replace all published figures of the suite')
         .default(false)
         .conflicts(['only', 'servers', 'quick', 'node', 'nodeVersion', 'gigabytes', 'connections', 'streams']),
     )
@@ -176,7 +176,7 @@ function command(): Command {
     .addOption(
       new Option('--steps [load]', "instead: the way of single puts through three members, on that load's volumes")
         .argParser(loadNamed)
-        .conflicts(['only', 'servers', 'runs', 'etcd', 'nodeVersion', 'profile', 'clients']),
+        .conflicts(['only', 'servers', 'runs', 'etcd', 'nodeVersion', 'profile', 'clients', 'save']),
     )
     .option('--profile-follower', 'with --profile of a cluster: profile a follower instead of the leader', false);
 }

@@ -3,6 +3,7 @@ import { stalls } from './loads/background-work.js';
 import { conditionalUpdate } from './loads/conditional-update.js';
 import { ctlGet } from './loads/ctl-get.js';
 import { emptyMember } from './loads/empty-member.js';
+import { everyday } from './loads/everyday.js';
 import { failOver } from './loads/fail-over.js';
 import { fanOut } from './loads/fan-out.js';
 import { h2loadLoad } from './loads/h2load-load.js';
@@ -25,6 +26,7 @@ export const loads: readonly Load[] = [
   replaceMember,
   snapshots,
   ctlGet,
+  everyday,
   ...[false, true].flatMap((hasTls) => KUBERNETES_CLUSTERS.map((cluster) => kubernetesTraffic(cluster, hasTls))),
   failOver,
   restarts,

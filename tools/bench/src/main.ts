@@ -19,7 +19,6 @@ import { profileText } from './profile/text.js';
 import { type Report, reportText, saveReport } from './report/report.js';
 import { baselineOf } from './report/summary.js';
 import { plain } from './report/table.js';
-import { stepsPicture } from './steps/picture.js';
 import { stepsText } from './steps/text.js';
 import { tracePuts } from './steps/trace-puts.js';
 import { estimateMinutes, MAX_SUITE_MINUTES } from './suites.js';
@@ -88,7 +87,6 @@ async function main(options: Arguments): Promise<number> {
   if (options.steps) {
     const timelines = await tracePuts(kontiki, shape, scratch, only[0]?.setup?.volume);
     console.log(stepsText(timelines));
-    if (options.save) writeFileSync(join(repositoryRoot, 'docs', 'pictures', 'one-put.svg'), stepsPicture(timelines));
     return 0;
   }
   const machine = describeMachine(version, etcd);

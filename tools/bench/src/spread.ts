@@ -27,3 +27,8 @@ export function spread(values: readonly number[]): Spread {
   const median = sorted.length % 2 === 1 ? upper : (sorted[middle - 1]! + upper) / 2;
   return { median, min: sorted[0]!, max: sorted.at(-1)! };
 }
+
+/** @param values above 0, not empty */
+export function geometricMean(values: readonly number[]): number {
+  return Math.exp(values.reduce((sum, value) => sum + Math.log(value), 0) / values.length);
+}

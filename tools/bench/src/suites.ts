@@ -17,7 +17,7 @@ export interface Suite {
 /** A suite is stopped then. What it has finished is kept. */
 export const MAX_SUITE_MINUTES = 75;
 
-export const SUITES: Readonly<Record<'main' | 'large', Suite>> = {
+export const SUITES: Readonly<Record<'main' | 'volumes' | 'large', Suite>> = {
   main: {
     title: 'Benchmarks',
     command: 'npm run bench -- --save',
@@ -25,11 +25,11 @@ export const SUITES: Readonly<Record<'main' | 'large', Suite>> = {
     hasHeadline: true,
     seconds: {
       'volume-1ms-20': 55,
-      'volume-1ms-20-new': 65,
       'volume-4ms-200': 58,
-      'replace-member': 85,
+      'kubernetes-130': 48,
+      everyday: 50,
+      stm: 35,
       snapshots: 55,
-      'ctl-get': 40,
       'fail-over': 70,
       restarts: 110,
       put: 12,
@@ -40,6 +40,19 @@ export const SUITES: Readonly<Record<'main' | 'large', Suite>> = {
       list: 12,
       watch: 12,
       empty: 9,
+    },
+  },
+  volumes: {
+    title: 'More loads on network volumes',
+    command: 'npm run bench -- --suite volumes --save',
+    page: 'volumes.md',
+    hasHeadline: false,
+    seconds: {
+      'volume-1ms-20-new': 65,
+      'volume-1ms-200': 58,
+      'volume-1ms-1500': 58,
+      'volume-4ms-1500': 58,
+      'replace-member': 85,
     },
   },
   large: {

@@ -1,6 +1,6 @@
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
@@ -50,9 +50,10 @@ export class ClientProgram {
     return spawnSync('go', ['version']).status === 0;
   }
 
-  /** The names of all workloads, in the order in which they run. */
-  workloads(): string[] {
-    return execFileSync(this.#path, ['list'], { encoding: 'utf8' }).trim().split('\n');
+  /** The names of all workloads, in the order in which they run. Read from the source, so that it needs no Go. */
+  static workloads(): string[] {
+    const source = readFileSync(join(SOURCES, 'workloads.go'), 'utf8');
+    return [...source.matchAll(/\{\s*name: "([^"]+)"/g)].map(([, name]) => name!);
   }
 
   /** Sends steady puts and gets while `event` runs. */

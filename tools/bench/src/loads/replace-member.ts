@@ -25,7 +25,6 @@ export const replaceMember: Load = {
       ? undefined
       : `${MEMORY_FACTOR * gigabytes} GB of free memory for its volumes: lower --gigabytes`,
   figures: [
-    { name: 'gigabytes', title: 'values of 4 KB', unit: 'GB', better: 'more' },
     { name: 'servesSeconds', title: 'until the new member serves', unit: 's', better: 'less' },
     { name: 'deviceGigabytes', title: 'written to its device until then', unit: 'GB', better: 'less' },
     { name: 'calmP99Ms', title: 'p99 of puts before the replacement', unit: 'ms', better: 'less' },
@@ -60,7 +59,6 @@ export const replaceMember: Load = {
         const replacing = log.latenciesMs(servesAt - servesMs, servesAt);
         if (replacing.at(-1) === Number.POSITIVE_INFINITY) throw new Error('puts were lost');
         const figures = {
-          gigabytes,
           servesSeconds: servesMs / 1e3,
           deviceGigabytes: bytes / 1e9,
           calmP99Ms: percentile(log.latenciesMs(calmAt, calmEndsAt), 0.99),

@@ -27,7 +27,6 @@ export const snapshots: Load = {
   setup: { flags: [LARGE_QUOTA] },
   lacks: ({ gigabytes = GIGABYTES }) => (findEtcdutl() ? lackOfDisk(COPIES * gigabytes) : 'etcdutl, beside etcdctl'),
   figures: [
-    { name: 'gigabytes', title: 'values of 4 KB', unit: 'GB', better: 'more' },
     { name: 'saveSeconds', title: 'snapshot save', unit: 's', better: 'less' },
     { name: 'statusSeconds', title: 'snapshot status', unit: 's', better: 'less' },
     { name: 'sha256Seconds', title: 'one SHA-256 pass in Node', unit: 's', better: 'less', onlyOnKontiki: true },
@@ -39,7 +38,7 @@ export const snapshots: Load = {
   async prepare(context) {
     const { gigabytes = GIGABYTES } = context.shape;
     await fillGigabytes(context.server.client, gigabytes);
-    return { run: async () => ({ figures: { gigabytes, ...(await measureWaits(context)) } }) };
+    return { run: async () => ({ figures: await measureWaits(context) }) };
   },
 };
 

@@ -4,11 +4,11 @@ import { figure, markdown } from './table.js';
 
 /** The README's table, with wins and losses: real use first, then full load. */
 const ROWS: readonly (readonly [load: string, figure: string, title: string])[] = [
-  ['volume-1ms-20', 'p50Ms', 'median write latency, Kubernetes traffic of 20 writes/s on 1 ms volumes, ms'],
+  ['everyday', 'meanMs', "time of everyday workloads through etcd's Go client, one member, geometric mean, ms"],
+  ['kubernetes-130', 'p50Ms', 'median write latency, Kubernetes traffic of 130 writes/s on a local disk, ms'],
   ['volume-4ms-200', 'p50Ms', 'median write latency, Kubernetes traffic of 200 writes/s on 4 ms volumes, ms'],
   ['volume-1ms-20', 'memberCpuSeconds', 'CPU time of a warm member during the run at 20 writes/s, s'],
   ['fail-over', 'medianPauseMs', 'pause in writes after the leader is killed, ms'],
-  ['replace-member', 'servesSeconds', 'time until a new member serves 1 GB, during 1,000 puts/s on 1 ms volumes, s'],
   ['snapshots', 'restoreSeconds', 'time to restore a snapshot of 1 GB, s'],
   ['put', 'perSecond', 'puts/s of one member on a local disk, 1,000 in flight'],
   ['get', 'perSecond', 'linearizable gets/s of one member, 1,000 in flight'],

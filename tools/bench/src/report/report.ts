@@ -135,7 +135,8 @@ function facts({ machine, shape, nodeOptions, compared }: Report): string[] {
     `runs of about ${shape.seconds} s after a warm-up, ${shape.connections} connections with ${shape.streams} streams ` +
       `(lists: 1); Kubernetes' traffic for ${shape.steadySeconds} s after ` +
       `${shape.warmUpWrites.toLocaleString('en')} writes; ${shape.kills} kills; ` +
-      `${shape.keys.toLocaleString('en')} keys in a large store`,
+      `${shape.keys.toLocaleString('en')} keys in a large store; ` +
+      `${shape.gigabytes ?? 1} GB of 4 KB values in snapshots and in a replaced member`,
     ...(nodeOptions === undefined ? [] : [`NODE_OPTIONS of Kontiki: ${nodeOptions}`]),
   ];
 }

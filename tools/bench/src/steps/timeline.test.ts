@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { stepsPicture } from './picture.js';
 import { stepsText } from './text.js';
 import { type Event, STEPS, timelineOf } from './timeline.js';
 
@@ -55,13 +54,5 @@ describe('the steps of a put', () => {
     const lines = stepsText([timeline!]).split('\n');
     expect(lines).toHaveLength(STEPS.length + 1);
     expect(lines.at(-1)).toMatch(/^the client reads the response +1\.70 +1\.70 {2}·{40}$/);
-  });
-
-  it('are drawn as a picture, in which no message arrives before it was sent', () => {
-    const svg = stepsPicture([timeline!]);
-    const messages = [...svg.matchAll(/class="message" x1="([\d.]+)" y1="\d+" x2="([\d.]+)"/g)];
-    expect(messages).toHaveLength(4);
-    for (const [, sent, received] of messages) expect(Number(received)).toBeGreaterThan(Number(sent));
-    expect(svg).toContain('1.70 ms');
   });
 });

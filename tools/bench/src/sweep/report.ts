@@ -1,6 +1,6 @@
 import type { Run } from '../go-client/client-program.js';
 import { cellWithRange, figure, markdown, ratio } from '../report/table.js';
-import { type Spread, spread } from '../spread.js';
+import { geometricMean, type Spread, spread } from '../spread.js';
 
 export interface Sweep {
   /** The first is compared with each of the others. */
@@ -60,7 +60,7 @@ function summaryOf(sweep: Sweep, opponent: string): string {
   const title = `Time of ${sweep.servers[0]} / ${opponent}`;
   const ratios = sweep.workloads.map((workload) => ratioOf(sweep, opponent, workload));
   if (!ratios.every((value) => value !== undefined)) return `${title}: no mean, because a workload has failed.`;
-  const mean = Math.exp(ratios.reduce((sum, value) => sum + Math.log(value), 0) / ratios.length);
+  const mean = geometricMean(ratios);
   const worst = Math.max(...ratios);
   const worstRow = `worst row ${sweep.workloads[ratios.indexOf(worst)]}, ${ratio(worst)}`;
   return `${title}: geometric mean ${ratio(mean)}; ${worstRow}; median row ${ratio(spread(ratios).median)}.`;

@@ -23,7 +23,7 @@ export async function sweep(args: readonly string[]): Promise<number> {
   const directory = mkdtempSync(join(tmpdir(), 'kontiki-sweep-'));
   process.once('exit', () => rmSync(directory, { recursive: true, force: true }));
   const client = new ClientProgram(directory);
-  const workloads = select(client.workloads(), options.only);
+  const workloads = select(ClientProgram.workloads(), options.only);
   const node = nodeBinary(options.nodeVersion);
   const machine = describeMachine(node.version, etcd);
   const targets = targetsOf(options, node.path);

@@ -1,6 +1,6 @@
 // Runs the workloads of the sweep on an empty cluster. Reads its settings as JSON from standard input, and prints one
-// line of JSON for each workload. With the argument "list", it prints the names of the workloads instead. With
-// "traffic" and client URLs, it counts the failures of steady puts and gets.
+// line of JSON for each workload. With the argument "traffic" and client URLs, it counts the failures of steady puts and
+// gets instead.
 package main
 
 import (
@@ -40,12 +40,6 @@ type result struct {
 
 func main() {
 	log.SetFlags(0)
-	if slices.Contains(os.Args[1:], "list") {
-		for _, w := range workloads {
-			fmt.Println(w.name)
-		}
-		return
-	}
 	if len(os.Args) > 2 && os.Args[1] == "traffic" {
 		if err := runTraffic(os.Args[2:]); err != nil {
 			log.Fatal(err)
