@@ -17,6 +17,8 @@ const MAX_BATCH_BYTES = 4 * 1024 * 1024;
 const MAX_PREALLOCATED_BATCH_BYTES = 128 * 1024;
 /** The weight of the last batch in that average. */
 const BATCH_WEIGHT = 1 / 8;
+/** A busy log preallocates earlier, because it writes many batches until the zeros are durable. */
+const BATCHES_AHEAD = 128;
 
 export interface AppendOptions {
   /** Whether to resolve only when the records, and all before them, are durable. Otherwise once the kernel has them. */
@@ -229,7 +231,9 @@ export class Writer {
   #preallocate(current: OpenSegment): void {
     if (this.#preallocation !== undefined || this.#preallocationFailed) return;
     if (this.#averageBatchBytes > MAX_PREALLOCATED_BATCH_BYTES) return;
-    if (current.reserved - current.offset >= PREALLOCATED_BYTES / 2 || current.reserved >= this.#segmentBytes) return;
+    const wantedBytes = Math.max(PREALLOCATED_BYTES / 2, BATCHES_AHEAD * this.#averageBatchBytes);
+    if (current.reserved - current.offset >= Math.min(wantedBytes, PREALLOCATED_BYTES)) return;
+    if (current.reserved >= this.#segmentBytes) return;
     const bytes = Math.min(PREALLOCATED_BYTES, this.#segmentBytes - current.reserved);
     const end = current.reserved + bytes;
     const range = { position: current.reserved, bytes, batchBytes: this.#averageBatchBytes };
