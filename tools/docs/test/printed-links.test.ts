@@ -6,9 +6,11 @@ import { anchorsOf } from '../src/markdown.js';
 import { readRepositoryPages } from '../src/repository-pages.js';
 
 const PRINTED_BY_RELEASES: readonly string[] = [
+  'ADVISORIES.md',
   'SECURITY.md#advisories',
   'docs/coming-from/bitnami.md',
   'docs/coming-from/debian.md',
+  'docs/guides/back-up-and-restore.md',
   'docs/guides/back-up-and-restore.md#know-when-it-stops',
   'docs/guides/change-addresses.md',
   'docs/guides/damaged-member.md',
@@ -30,6 +32,7 @@ const PRINTED_BY_RELEASES: readonly string[] = [
   'docs/guides/move-out-to-etcd.md',
   'docs/guides/recover-with-helm.md',
   'docs/guides/set-up-a-cluster.md',
+  'docs/guides/short-lived-certificates.md',
   'docs/guides/tls.md#renew-certificates',
   'docs/guides/tls.md#replace-the-ca',
   'docs/guides/upgrade.md',
@@ -38,6 +41,8 @@ const PRINTED_BY_RELEASES: readonly string[] = [
   'docs/reference/auth.md#limit-its-size',
   'docs/reference/certificates.md',
   'docs/reference/data-directory.md',
+  'docs/reference/deploy.md',
+  'docs/reference/doctor.md#enable-tls',
   'docs/reference/kontikictl.md',
   'docs/reference/metrics.md',
   'docs/reference/overload.md',
@@ -57,7 +62,7 @@ function isDead(link: string): boolean {
   return anchor === undefined ? !anchors.has(file!) : !anchors.get(file!)?.has(anchor);
 }
 
-it('the pages and headings that releases up to 0.4.0 print still exist', () => {
+it('the pages and headings that releases up to 0.5.0 print still exist', () => {
   expect(PRINTED_BY_RELEASES.filter(isDead)).toEqual([]);
 });
 
