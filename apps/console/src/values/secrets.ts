@@ -4,7 +4,7 @@ import { fromUtf8, type Key } from '@kontiki/transfer';
 const SECRET_PARTS =
   /pass ?w(?:or)?d|pass ?phrase|secret(?!ar)|credential|token(?!i[sz])|conn(?:ection)? ?str(?:ing)?\b|密码|密钥|私钥|口令|令牌|凭[证据]/;
 const SECRET_WORDS =
-  /\b(?:pass|pwd?|creds?|dsn|jwt|psk|authorization|keystore|kubeconfig|id (?:rsa|ecdsa|ed))\b|\bauth$/;
+  /\b(?:(?:db|require)?pass|pwd?|creds?|dsn|jwt|psk|authorization|keystore|kubeconfig|id (?:rsa|ecdsa|ed))\b|\bauth$/;
 /** `key` alone is too common in a store of keys. */
 const SECRET_KEYS =
   /\b(?:api|app|access|account|auth|client|crypto|encryption|hmac|licen[cs]e|master|priv|private|server|session|shared|sign|signing|ssh|ssl|tls) ?keys?\b/;
@@ -12,9 +12,12 @@ const SECRET_KEYS =
 const SERVICE_KEYS = /(?<![a-z])(?!(?:my|test|public|pub|cache|sort|primary|foreign|partition|routing) )[a-z]+ key$/;
 const KEY_FILES = /\.(?:key|pem|p12|pfx|jks)$/i;
 
-/** The names in JSON, YAML, `.env` and the like. */
-const FIELD_NAMES = /(?<![\p{L}\p{N}_.-])[\p{L}\p{N}_.-]+(?=\\?["']?\s*[:=])/gu;
-const CREDENTIALS = /:\/\/[^\s/:@]*:[^\s/@]+(?:@|…$)|PRIVATE KEY-----/;
+/** The names in JSON, YAML, `.env`, XML and the like. */
+const FIELD_NAMES = /(?<![\p{L}\p{N}_.-])[\p{L}\p{N}_.-]+(?=\\?["']?(?:\s*[:=]|>))/gu;
+/** Kubernetes names a secret in the value of another field: `name: DB_PASSWORD`, `kind: Secret`. */
+const NAMING_FIELDS = /\b(?:name|kind)["']?\s*[:=]\s*["']?([\p{L}\p{N}_.-]+)/gu;
+/** In JSON, the slashes of a URL may be escaped. Go's connection strings for MySQL have no scheme. */
+const CREDENTIALS = /:(?:\\?\/){2}[^\s/:@]*:[^\s/@]+(?:@|…$)|@(?:tcp|unix)\(|PRIVATE KEY-----/;
 
 /** Whether a part of a key's name suggests a password, a token or a private key. */
 export function isSecretName(key: Key): boolean {
@@ -23,7 +26,9 @@ export function isSecretName(key: Key): boolean {
 
 /** Whether a part of a value has a field with such a name, a URL with a password, or a private key. */
 export function containsSecret(excerpt: string): boolean {
-  return CREDENTIALS.test(excerpt) || (excerpt.match(FIELD_NAMES) ?? []).some(hasSecretWord);
+  const names = new Set(excerpt.match(FIELD_NAMES));
+  for (const [, name] of excerpt.matchAll(NAMING_FIELDS)) names.add(name!);
+  return CREDENTIALS.test(excerpt) || [...names].some(hasSecretWord);
 }
 
 function hasSecretWord(name: string): boolean {

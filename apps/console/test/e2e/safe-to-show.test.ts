@@ -55,6 +55,10 @@ describe.skipIf(launchOptions === undefined)('a console on a shared screen', () 
 
   it('hides secrets in the history, and in the plans of a restore and an import', async () => {
     const { page } = web;
+    // Only the version that was replaced has a password.
+    await web.put('shop/db_url', 'postgres://db.internal/shop');
+    await web.open('#/keys?key=shop/db_url&tab=history');
+    await expectHidden(page.locator('.change'), `${SECRET}3`, 'history-of-a-url');
     await web.open('#/keys?key=shop/db_password&tab=history');
     await expectHidden(page.locator('.change'), `${SECRET}2`, 'history');
     await page.locator('.versions button').last().click();

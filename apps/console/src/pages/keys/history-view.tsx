@@ -1,6 +1,6 @@
 import type { Key } from '@kontiki/transfer';
 import type { JSX } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { AuditLine } from '../../api/audit.js';
 import type { KeyValue } from '../../api/range-response.js';
 import { t } from '../../i18n/index.js';
@@ -10,11 +10,13 @@ import { Concealed } from '../../ui/concealed.js';
 import { Loading } from '../../ui/loading.js';
 import { Problem, useTask } from '../../ui/task.js';
 import { Written } from '../../ui/written.js';
-import { isSecretName } from '../../values/secrets.js';
+import { containsSecret, isSecretName } from '../../values/secrets.js';
 import { RestoreDialog } from '../actions/restore-dialog.js';
 import { DiffView } from './diff-view.js';
 import { KeyHistory, type Version } from './key-history.js';
 import { useAuthors } from './use-authors.js';
+
+const DECODER = new TextDecoder();
 
 interface HistoryViewProps {
   readonly name: Key;
@@ -55,6 +57,11 @@ export function HistoryView({ name, current, isReadOnly }: HistoryViewProps): JS
     versions.findIndex(({ revision }) => revision === selected),
   );
   const version = versions[index];
+  const compared = versions[comparison === 'before' ? index + 1 : 0];
+  const isSecret = useMemo(
+    () => isSecretName(name) || [version, compared].some((each) => containsSecret(DECODER.decode(each?.value))),
+    [name, version, compared],
+  );
   // The oldest version was written before the oldest revision that can be read.
   const readable = ({ revision }: Version): number => Math.max(revision, session.revisions.peek().oldest);
 
@@ -101,7 +108,7 @@ export function HistoryView({ name, current, isReadOnly }: HistoryViewProps): JS
             </button>
           )}
         </div>
-        <Concealed key={name} isSecret={isSecretName(name)}>
+        <Concealed key={name} isSecret={isSecret}>
           {comparison === 'before' && lacksPrevious ? (
             <>
               <p class="note">{t(history?.hasMore.value ? 'history.previousLeftOut' : 'history.previousCompacted')}</p>
@@ -110,9 +117,9 @@ export function HistoryView({ name, current, isReadOnly }: HistoryViewProps): JS
               )}
             </>
           ) : comparison === 'before' ? (
-            <DiffView name={name} before={versions[index + 1]?.value} after={version.value} />
+            <DiffView name={name} before={compared?.value} after={version.value} />
           ) : (
-            <DiffView name={name} before={version.value} after={versions[0]!.value} />
+            <DiffView name={name} before={version.value} after={compared?.value} />
           )}
         </Concealed>
       </section>
