@@ -35,7 +35,7 @@ export function headline(summaries: readonly Summary[], { cores, node, etcd, kon
     `etcd ${etcd}`,
     'Kontiki is',
   ];
-  const origin = `Measured at commit ${kontiki} on one machine. Clusters have three members, with simulated volumes and network.`;
+  const origin = `Measured at commit ${kontiki} on one machine. Clusters have three members, and volumes are simulated.`;
   return `${markdown({ rows: [head, ...rows], left: 1 })}\n\n${memoryRange(summaries)}\n${origin}`;
 }
 
