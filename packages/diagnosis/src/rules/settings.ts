@@ -24,7 +24,7 @@ export function* checkSettings({ running, members }: Cluster): Iterable<Finding>
     yield {
       rule: 'security-advisories',
       severity: 'advice',
-      summary: 'Members run a release with known security or data safety problems',
+      summary: 'Members run a release with security or data safety advisories',
       evidence: vulnerable.map(({ label, server }) => `${label}: ${versionOf(server)}`),
       remedy: [{ text: 'Check which advisories affect you, and upgrade' }],
       guide: 'ADVISORIES.md',
