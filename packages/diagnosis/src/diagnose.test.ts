@@ -123,6 +123,7 @@ it.each<[string, Changes]>([
   ['mixed-versions', { c: { version: '3.6.0' } }],
   ['security-advisories', { all: { kontikiVersion: '0.1.0' } }],
   ['security-advisories', { all: { kontikiVersion: '0.2.0' } }],
+  ['security-advisories', { all: { kontikiVersion: '0.3.0' } }],
   ['security-advisories', { all: { kontikiVersion: '0.4.0' } }],
   ['clock-skew', { all: { clockOffsetMs: [0, 1000] }, c: { clockOffsetMs: [60_000, 61_000] } }],
   ['certificate-expiring', { c: validFor(-363, 2) }],
