@@ -79,7 +79,11 @@ for (const name of [...guides, '../five-minutes.md']) {
 
 /** What the guide says in words: etcd takes the same file, and is restarted when its CA file has changed. */
 function withEtcd(markdown: string, name: string): string {
-  if (name === SET_UP) return insertBefore(markdown, 'kontikictl cluster init', 'cp ~/bin/etcd ~/bin/kontikid\n');
+  if (name === SET_UP) {
+    // etcd does not report its settings, and `doctor` says so.
+    const text = markdown.replace('No problems found.', 'No problems found in what could be checked.');
+    return insertBefore(text, 'kontikictl cluster init', 'cp ~/bin/etcd ~/bin/kontikid\n');
+  }
   const restart = 'for i in 1 2 3; do ssh 10.0.0.$i sudo systemctl restart kontikid; done\n';
   return insertBefore(markdown, 'kontikictl cert replace-ca switch', restart);
 }
