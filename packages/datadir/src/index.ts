@@ -56,6 +56,7 @@ export type { Progress } from './progress.js';
 export { type Sha256, sha1, sha256 } from './snapshot/sha256.js';
 export {
   compactedHistory,
+  EXPECTED_TABLES,
   loadSnapshotFile,
   openSnapshotFile,
   sizeFromFront,

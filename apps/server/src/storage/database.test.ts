@@ -61,3 +61,17 @@ it('hashes what was written, and not how far the member is', async () => {
   expect(seen[0]).toBe('hash 0');
   await backend.close();
 });
+
+it('has the same hash whether an empty table was ever used or not', async () => {
+  const clock = new ManualClock();
+  const backend = await openMemoryBackend({ clock });
+  const database = databaseOf(backend, clock, recorded().metrics);
+  const hash = await database.hash();
+  for (const table of ['alarm', 'lease', 'members_removed']) {
+    backend.put(table, Uint8Array.of(1), Uint8Array.of(2));
+    expect(await database.hash()).not.toBe(hash);
+    backend.delete(table, Uint8Array.of(1));
+    expect(await database.hash()).toBe(hash);
+  }
+  await backend.close();
+});

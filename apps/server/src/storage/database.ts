@@ -1,4 +1,4 @@
-import { compactedHistory } from '@kontiki/datadir';
+import { compactedHistory, EXPECTED_TABLES } from '@kontiki/datadir';
 import { type Backend, HISTORY_TABLE, rowsOf, tablesOf } from '@kontiki/mvcc';
 import { type Clock, crc32c, type Gauge, type Histogram, toLatin1 } from '@kontiki/std';
 import { timed } from './timed.js';
@@ -48,7 +48,8 @@ export function databaseOf(backend: Backend, clock: Clock, metrics: DatabaseMetr
 /** CRC-32C over every table in order of its name: the name, then each key and value. */
 async function hashTables(backend: Backend): Promise<number> {
   let hash = 0;
-  for (const table of [...tablesOf(backend)].sort()) {
+  // A member creates a table at its first use, which may never come on another member with the same data.
+  for (const table of [...new Set([...EXPECTED_TABLES, ...tablesOf(backend)])].sort()) {
     hash = crc32c(new TextEncoder().encode(table), hash);
     if (table === HISTORY_TABLE) {
       for await (const rows of compactedHistory(backend))
