@@ -28,6 +28,12 @@ export interface Run {
   readonly error?: string | undefined;
 }
 
+export function failuresOf({ server, samples, error }: Run): string[] {
+  const failed = samples.filter((sample) => sample.error !== undefined);
+  const lines = failed.map((sample) => `${server}, ${sample.workload}: ${sample.error}`);
+  return error === undefined ? lines : [...lines, `${server}: ${error}`];
+}
+
 /** The Go program that runs the workloads through etcd's client. */
 export class ClientProgram {
   readonly #path: string;

@@ -1,8 +1,7 @@
 import type { Figure } from '../figure.js';
-import { ClientProgram } from '../go-client/client-program.js';
+import { ClientProgram, failuresOf } from '../go-client/client-program.js';
 import type { Load } from '../load.js';
 import { geometricMean } from '../spread.js';
-import { failuresOf } from '../sweep/report.js';
 
 const WORKLOADS = ClientProgram.workloads();
 

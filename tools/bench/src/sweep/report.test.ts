@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Run } from '../go-client/client-program.js';
-import { failuresOf, sweepText } from './report.js';
+import { failuresOf } from '../go-client/client-program.js';
+import { sweepText } from './report.js';
 
 const workloads = ['put', 'list'];
 

@@ -1,4 +1,4 @@
-import type { Run } from '../go-client/client-program.js';
+import { failuresOf, type Run } from '../go-client/client-program.js';
 import { cellWithRange, figure, markdown, ratio } from '../report/table.js';
 import { geometricMean, type Spread, spread } from '../spread.js';
 
@@ -7,12 +7,6 @@ export interface Sweep {
   readonly servers: readonly string[];
   readonly workloads: readonly string[];
   readonly runs: readonly Run[];
-}
-
-export function failuresOf({ server, samples, error }: Run): string[] {
-  const failed = samples.filter((sample) => sample.error !== undefined);
-  const lines = failed.map((sample) => `${server}, ${sample.workload}: ${sample.error}`);
-  return error === undefined ? lines : [...lines, `${server}: ${error}`];
 }
 
 /** Markdown: a row for each workload, then a summary for each opponent, and the failures. */

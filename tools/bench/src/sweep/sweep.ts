@@ -3,11 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { nodeBinary } from '@kontiki-tools/harness';
 import type { BenchTarget } from '../bench-target.js';
-import { ClientProgram, type Run } from '../go-client/client-program.js';
+import { ClientProgram, failuresOf, type Run } from '../go-client/client-program.js';
 import { describeMachine, EXIT_MISSING, type Machine, missingServers } from '../machine.js';
 import { BenchServer, type Setup } from '../server.js';
 import { parseSweepArguments, type SweepArguments } from './command-line.js';
-import { failuresOf, sweepText } from './report.js';
+import { sweepText } from './report.js';
 
 const DEFAULT_QUOTA_BYTES = 2 ** 31;
 
