@@ -178,21 +178,23 @@ describe.each(IS_THOROUGH ? etcds : etcds.slice(0, 1))(
         });
 
         // etcd 3.5 knows the words, and does not act on them.
-        it.skipIf(program.minor < 6)('a downgrade begins and is called off, by the word of either', async () => {
-          const [first, second] = leader === etcd ? ['m1', etcd] : [etcd, 'm1'];
-          expect(await succeeds(c.ctl(first, 'downgrade', 'validate', below))).toContain('success');
-          await succeeds(c.ctl(first, 'downgrade', 'enable', below));
-          expect((await c.ctl(second, 'downgrade', 'enable', below)).code).not.toBe(0);
-          await allAt(`${below}.0`);
-          for (const name of [...kontiki, etcd]) {
-            const status = await succeeds(c.ctl(name, 'endpoint', 'status', '-w', 'fields'));
-            expect(status).toContain(`"DowngradeTargetVersion" : "${below}.0"`);
-            await succeeds(c.ctl(name, 'put', `downgraded/${name}`, leader));
-          }
-          await succeeds(c.ctl(second, 'downgrade', 'cancel'));
-          await allAt(agreed);
-          await sameHash(c);
-        });
+        if (program.minor >= 6) {
+          it('a downgrade begins and is called off, by the word of either', async () => {
+            const [first, second] = leader === etcd ? ['m1', etcd] : [etcd, 'm1'];
+            expect(await succeeds(c.ctl(first, 'downgrade', 'validate', below))).toContain('success');
+            await succeeds(c.ctl(first, 'downgrade', 'enable', below));
+            expect((await c.ctl(second, 'downgrade', 'enable', below)).code).not.toBe(0);
+            await allAt(`${below}.0`);
+            for (const name of [...kontiki, etcd]) {
+              const status = await succeeds(c.ctl(name, 'endpoint', 'status', '-w', 'fields'));
+              expect(status).toContain(`"DowngradeTargetVersion" : "${below}.0"`);
+              await succeeds(c.ctl(name, 'put', `downgraded/${name}`, leader));
+            }
+            await succeeds(c.ctl(second, 'downgrade', 'cancel'));
+            await allAt(agreed);
+            await sameHash(c);
+          });
+        }
 
         it('a compaction is one for all', async () => {
           const status = await succeeds(c.ctl('m1', 'get', 'any', '-w', 'json'));
@@ -313,13 +315,15 @@ describe.each(IS_THOROUGH ? etcds : etcds.slice(-1))(
         await until(async () => (await clusterVersion(c, name)) === `3.${OWN_MINOR}.0`);
     });
 
-    it.skipIf(program.minor >= OWN_MINOR)('then that etcd cannot join it any more, and says so', async () => {
-      const { peerUrl } = await c.member('m4', 'etcd', 'existing');
-      await succeeds(c.ctl('m1', 'member', 'add', 'm4', '--learner', `--peer-urls=${peerUrl}`));
-      const server = c.server('m4');
-      server.launch();
-      expect((await ended(server)).code).not.toBe(0);
-      expect(server.log()).toContain('incompatible with current running cluster');
-    });
+    if (program.minor < OWN_MINOR) {
+      it('then that etcd cannot join it any more, and says so', async () => {
+        const { peerUrl } = await c.member('m4', 'etcd', 'existing');
+        await succeeds(c.ctl('m1', 'member', 'add', 'm4', '--learner', `--peer-urls=${peerUrl}`));
+        const server = c.server('m4');
+        server.launch();
+        expect((await ended(server)).code).not.toBe(0);
+        expect(server.log()).toContain('incompatible with current running cluster');
+      });
+    }
   },
 );
