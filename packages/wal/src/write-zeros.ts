@@ -5,7 +5,7 @@ export const PREALLOCATED_BYTES: number = 1024 * 1024;
 
 const ZEROS = new Uint8Array(PREALLOCATED_BYTES);
 const MIN_PIECE_BYTES = 16 * 1024;
-/** A piece holds about this many batches, so a busy log needs few pieces. */
+/** A piece holds about this many batches, so a log of large batches needs few pieces. */
 const BATCHES_PER_PIECE = 4;
 /** One at a time, the pieces would fall behind the records in a busy process. All at once, a record would wait for them. */
 const CONCURRENT_PIECES = 16;
@@ -17,6 +17,8 @@ export interface ZeroRange {
   readonly bytes: number;
   /** The typical size of the writes that will replace the zeros. */
   readonly batchBytes: number;
+  /** Whether the log writes most of the time. Its records would then wait for small pieces of zeros. */
+  readonly isBusy: boolean;
 }
 
 /** Extends a segment with zeros. When it settles, none of its writes is in progress. */
@@ -26,7 +28,7 @@ export async function writeZeros(fileSystem: FileSystem, file: File, range: Zero
   if (file.hasDurableWrites !== true) return file.write(zeros, position);
   // Linux reports a failed write-back once for each descriptor, so the zeros must not use that of the records.
   await withDescriptor(fileSystem, file.path, position, true, async (durable) => {
-    await cacheInPieces(fileSystem, file.path, range);
+    if (!range.isBusy) await cacheInPieces(fileSystem, file.path, range);
     await durable.write(zeros, position);
   });
 }

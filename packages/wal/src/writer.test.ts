@@ -255,6 +255,32 @@ describe('durable writes', () => {
     expect(log.filter((kind) => kind === 'write').length).toBeGreaterThan(10);
   });
 
+  it.each([
+    ['writes without a pause', 0, false],
+    ['is idle most of the time', 100, true],
+  ])('of zeros follow pieces only if there is time for them: a log that %s', async (_name, pauseMs, hasPieces) => {
+    let now = 0;
+    let durableWrites = 0;
+    const fileSystem = withDurableWrites(disk, () => {
+      durableWrites++;
+      now += 1;
+    });
+    const clock = { ...options(disk).clock, monotonic: () => now };
+    const wal = await Wal.create(options(fileSystem, { clock, segmentBytes: 8 << 20 }));
+    await wal.append([record(2, 'a')], sync);
+    await tick();
+    const size = disk.contents(FIRST).length;
+    durableWrites = 0;
+    disk.before = ({ kind }) => void (kind === 'write' && log.push(kind));
+    while (disk.contents(FIRST).length === size) {
+      now += pauseMs;
+      await wal.append([record(2, 'b'.repeat(8000))], sync);
+      await tick();
+    }
+    await tick();
+    expect(log.length > durableWrites).toBe(hasPieces);
+  });
+
   it('of records wait for a slow piece of zeros, also if another piece has failed', async () => {
     const wal = await Wal.create(options(withDurableWrites(disk), { segmentBytes: 1 << 20 }));
     const slow = new Deferred<void>();

@@ -17,8 +17,8 @@ const MAX_BATCH_BYTES = 4 * 1024 * 1024;
 const MAX_PREALLOCATED_BATCH_BYTES = 128 * 1024;
 /** The weight of the last batch in that average. */
 const BATCH_WEIGHT = 1 / 8;
-/** A busy log preallocates earlier, because it writes many batches until the zeros are durable. */
-const BATCHES_AHEAD = 128;
+/** A log is busy if it has spent more than this share of the time since the last preallocation in writes. */
+const BUSY_SHARE = 3 / 4;
 
 export interface AppendOptions {
   /** Whether to resolve only when the records, and all before them, are durable. Otherwise once the kernel has them. */
@@ -60,6 +60,8 @@ export class Writer {
   #preallocation: Promise<void> | undefined;
   #preallocationFailed = false;
   #averageBatchBytes = 0;
+  /** The start of the last preallocation, and the duration of the writes of records since then. */
+  #sincePreallocation: { readonly started: number; writingMs: number } | undefined;
   #failure: WalError | undefined;
   #closed: Promise<void> | undefined;
 
@@ -194,6 +196,7 @@ export class Writer {
         throw fullDisk(current.file.path, error);
       }
       const seconds = (this.#options.clock.monotonic() - started) / 1000;
+      if (this.#sincePreallocation !== undefined) this.#sincePreallocation.writingMs += seconds * 1000;
       this.#callbacks.writeSeconds.observe(seconds);
       this.#callbacks.writtenBytes.add(bytes);
       if (current.file.hasDurableWrites === true && current.durable === current.offset) {
@@ -231,12 +234,14 @@ export class Writer {
   #preallocate(current: OpenSegment): void {
     if (this.#preallocation !== undefined || this.#preallocationFailed) return;
     if (this.#averageBatchBytes > MAX_PREALLOCATED_BATCH_BYTES) return;
-    const wantedBytes = Math.max(PREALLOCATED_BYTES / 2, BATCHES_AHEAD * this.#averageBatchBytes);
-    if (current.reserved - current.offset >= Math.min(wantedBytes, PREALLOCATED_BYTES)) return;
-    if (current.reserved >= this.#segmentBytes) return;
+    if (current.reserved - current.offset >= PREALLOCATED_BYTES / 2 || current.reserved >= this.#segmentBytes) return;
     const bytes = Math.min(PREALLOCATED_BYTES, this.#segmentBytes - current.reserved);
     const end = current.reserved + bytes;
-    const range = { position: current.reserved, bytes, batchBytes: this.#averageBatchBytes };
+    const now = this.#options.clock.monotonic();
+    const since = this.#sincePreallocation;
+    const isBusy = since !== undefined && since.writingMs > BUSY_SHARE * (now - since.started);
+    this.#sincePreallocation = { started: now, writingMs: 0 };
+    const range = { position: current.reserved, bytes, batchBytes: this.#averageBatchBytes, isBusy };
     this.#preallocation = writeZeros(this.#fileSystem, current.file, range).then(
       () => {
         current.reserved = Math.max(current.reserved, end);
