@@ -33,11 +33,6 @@ export class ApiServer {
     return new ApiServer(await Promise.all(members.map((member) => UnaryCalls.open(member, '/etcdserverpb.KV/Txn'))));
   }
 
-  /** The number of events that its watches have received. */
-  get events(): number {
-    return this.#watchers?.account.events ?? 0;
-  }
-
   /** Watches each resource on a stream of its own, with previous values. */
   async watch(member: Target, onEvent: (revision: number) => void): Promise<void> {
     const streams = RESOURCES.map((resource) => [watchOf(resource)]);

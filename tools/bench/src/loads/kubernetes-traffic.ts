@@ -70,9 +70,13 @@ export async function prepareTraffic(
   const first = (await revisionOf(client)) + 1 + warmUpWrites;
   /** By revision. An event may come before the response. */
   const [sentAt, watchedAt] = [new Float64Array(count), new Float64Array(count)];
+  let missingEvents = API_SERVERS * count;
   for (const [i, each] of apiServers.entries()) {
     await each.watch(members[i % members.length]!, (revision) => {
-      if (revision >= first) watchedAt[revision - first] = performance.now();
+      // Besides the warm-up, a watch on a lagging follower reports the last of the initial objects.
+      if (revision < first) return;
+      watchedAt[revision - first] = performance.now();
+      missingEvents--;
     });
   }
 
@@ -83,7 +87,6 @@ export async function prepareTraffic(
     sentAt[revision - first] = startedAt;
   };
   const compact = compactor(client);
-  const missingEvents = (): number => apiServers.reduce((sum, { events }) => sum + warmUpWrites + count - events, 0);
   await warmUp(warmUpWrites, (i) => objects.write(apiServers[i % API_SERVERS]!), compact);
 
   const run = async (): Promise<Outcome> => {
@@ -112,8 +115,8 @@ export async function prepareTraffic(
     await Promise.all(pending);
     const endedAt = performance.now();
     if (failure !== undefined) throw failure;
-    while (missingEvents() > 0 && performance.now() < endedAt + CATCH_UP_MS) await sleep(10);
-    if (missingEvents() !== 0) throw new Error(`the watches lack ${missingEvents()} events`);
+    while (missingEvents > 0 && performance.now() < endedAt + CATCH_UP_MS) await sleep(10);
+    if (missingEvents !== 0) throw new Error(`the watches lack ${missingEvents} events`);
     const { cpuSeconds, peakRssBytes } = server.usage();
     return {
       work: { count, seconds: (endedAt - startedAt) / 1e3, latenciesMs: latenciesMs.sort() },
