@@ -105,6 +105,7 @@ export class ServerProcess {
   readonly #options: ServerOptions;
   #child: ChildProcess | undefined;
   #exited: Promise<Exit> = Promise.resolve({ code: null, signal: null });
+  #isRemoved = false;
 
   private constructor(options: ServerOptions, program: Program, ports: readonly [number, number]) {
     this.kind = options.kind;
@@ -194,6 +195,7 @@ export class ServerProcess {
   /** Starts the stopped server without waiting: a cluster member may need others before it responds. */
   launch(extraFlags: readonly string[] = []): void {
     if (this.#child !== undefined) throw new Error('the server is running');
+    if (this.#isRemoved) throw new Error('the server has been disposed of');
     const log = openSync(this.#logFile, 'a');
     const child = spawn(this.#program.command, [...this.#program.leading, ...this.#flags(), ...extraFlags], {
       cwd: this.directory,
@@ -262,6 +264,8 @@ export class ServerProcess {
 
   /** Kills the process and removes the directory if this object created it. Idempotent. */
   async dispose(): Promise<void> {
+    // A restart that waits for the same exit must not launch a process in the directory that is about to be removed.
+    this.#isRemoved ||= directories.has(this.directory);
     await this.kill();
     if (!directories.delete(this.directory)) return;
     rmSync(this.directory, { recursive: true, force: true, maxRetries: 5 });
