@@ -1,7 +1,9 @@
+import { RpcError } from '@kontiki/daemon/grpc';
 import {
   type HttpHandler,
   type HttpRequest,
   type HttpResponse,
+  type LineBody,
   type Routes,
   readingBody,
   type StreamedHttpResponse,
@@ -160,16 +162,27 @@ class Gateway {
     type: string,
     outcome: Outcome | LargeResponse,
     accept: string | undefined,
-  ): HttpResponse | StreamedHttpResponse {
+  ): HttpResponse | StreamedHttpResponse | Promise<HttpResponse | StreamedHttpResponse> {
     if (outcome instanceof LargeResponse) {
       return accept === PROTOBUF
         ? { status: 200, headers: { 'Content-Type': PROTOBUF }, body: encodedChunks(outcome) }
-        : { status: 200, headers: SUCCESS_HEADERS, body: this.#converter.chunks(type, outcome) };
+        : this.#largeResponse(type, outcome);
     }
     if (!(outcome instanceof Uint8Array)) return errorResponse(outcome.code, outcome.details, outcome.trailers);
     if (accept === PROTOBUF) return { status: 200, headers: { 'Content-Type': PROTOBUF }, body: outcome };
     const body = JSON.stringify(toJson(type, outcome));
     return { status: 200, headers: SUCCESS_HEADERS, body };
+  }
+
+  async #largeResponse(type: string, response: LargeResponse): Promise<HttpResponse | StreamedHttpResponse> {
+    try {
+      const lineBytes = await this.#converter.measure(type, response);
+      const body: LineBody = Object.assign(this.#converter.chunks(type, response), { lineBytes, hasLineEnds: false });
+      return { status: 200, headers: SUCCESS_HEADERS, body };
+    } catch (error) {
+      if (error instanceof RpcError) return errorResponse(error.code, error.message);
+      throw error;
+    }
   }
 
   async #callStream(

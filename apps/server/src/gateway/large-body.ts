@@ -1,7 +1,7 @@
 import { RpcError } from '@kontiki/daemon/grpc';
 import { JsonTranscoder } from '@kontiki/proto/json';
 import { type Clock, copy, EMPTY, pause, Semaphore } from '@kontiki/std';
-import type { LargeResponse } from '../reads/large-response.js';
+import { type LargeResponse, MAX_MEASURED_BYTES } from '../reads/large-response.js';
 
 /** Its conversion blocks the event loop for about a millisecond, and its JSON is a young object for V8. */
 const CHUNK_BYTES = 64 * 1024;
@@ -53,12 +53,37 @@ export class JsonConverter {
    * @param streamBytes  what a stream has got before; absent for a unary call
    * @throws RpcError if the call fails meanwhile: the body is incomplete
    */
-  async *chunks(type: string, response: LargeResponse, streamBytes?: number): AsyncGenerator<Uint8Array> {
+  chunks(type: string, response: LargeResponse, streamBytes?: number): AsyncGenerator<Uint8Array> {
+    return this.#convert(type, response, streamBytes, (text) => UTF8.encode(text));
+  }
+
+  /**
+   * The length of all {@link chunks}, which an HTTP chunk and a WebSocket frame begin with. Unless the response knows it,
+   * it is converted an extra time, so that its JSON is never in memory.
+   * @returns `undefined` if the response is too long for that
+   * @throws RpcError if the call fails meanwhile
+   */
+  async measure(type: string, response: LargeResponse, streamBytes?: number): Promise<number | undefined> {
+    if (response.jsonBytes !== undefined || response.byteLength > MAX_MEASURED_BYTES) return response.jsonBytes;
+    const preview = response.preview();
+    if (preview === undefined) return undefined;
+    let bytes = 0;
+    for await (const length of this.#convert(type, preview, streamBytes, Buffer.byteLength)) bytes += length;
+    return bytes;
+  }
+
+  /** Yields `map` of each part of the JSON that is not empty. */
+  async *#convert<Part>(
+    type: string,
+    response: LargeResponse,
+    streamBytes: number | undefined,
+    map: (text: string) => Part,
+  ): AsyncGenerator<Part> {
     let sentBytes = streamBytes ?? 0;
     const transcoder = new JsonTranscoder(type, response.byteLength);
     /** What was read, and could not be converted yet. */
     let rest: Uint8Array = EMPTY;
-    const convertNext = async (): Promise<Uint8Array | undefined> => {
+    const convertNext = async (): Promise<Part[] | undefined> => {
       let buffer = this.#freeBuffers.pop() ?? new Uint8Array(this.#chunkBytes);
       // A string is converted whole.
       if (rest.length >= this.#chunkBytes) buffer = new Uint8Array(2 * rest.length);
@@ -71,16 +96,15 @@ export class JsonConverter {
       const { text, usedBytes } = transcoder.convert(buffer.subarray(0, length));
       rest = copy(buffer.subarray(usedBytes, length));
       if (buffer.length === this.#chunkBytes) this.#freeBuffers.push(buffer);
-      return UTF8.encode(text);
+      return text === '' ? [] : [map(text)];
     };
     // Calls of a kind that have got about as much share a turn, so that a new one does not wait behind many long ones.
     const kind = streamBytes === undefined ? 'unary' : 'stream';
-    const next = (): Promise<Uint8Array | undefined> =>
+    const next = (): Promise<Part[] | undefined> =>
       this.#reads.run(convertNext, { owner: `${kind} ${Math.floor(Math.log2(1 + sentBytes / CHUNK_BYTES))}` });
-    for (let json = await next(); json !== undefined; json = await next()) {
-      if (json.length > 0) yield json;
-      // A response that waits for its turn must not keep the chunk.
-      json = undefined;
+    for (let parts = await next(); parts !== undefined; parts = await next()) {
+      // A response that waits for its turn must not keep the part.
+      if (parts.length > 0) yield parts.pop()!;
     }
   }
 

@@ -23,6 +23,7 @@ export interface ResponseLinesOptions {
 
 /** The responses of a streaming call, as a line of JSON each. No generator: one that waits would keep the last response of each idle stream. */
 export class ResponseLines implements AsyncIterableIterator<Uint8Array, undefined>, LineBody {
+  readonly hasLineEnds: boolean = true;
   lineBytes: number | undefined = undefined;
   readonly #options: ResponseLinesOptions;
   #first: Outcome | LargeResponse | undefined;
@@ -81,9 +82,10 @@ export class ResponseLines implements AsyncIterableIterator<Uint8Array, undefine
       return UTF8.encode(lines);
     }
     if (next instanceof LargeResponse) {
+      const jsonBytes = await converter.measure(type, next, this.#sentBytes);
       this.#large = converter.chunks(type, next, this.#sentBytes);
       this.#sentBytes += next.byteLength;
-      this.lineBytes = next.jsonBytes && BEFORE_RESULT.length + next.jsonBytes + AFTER_RESULT.length;
+      this.lineBytes = jsonBytes && BEFORE_RESULT.length + jsonBytes + AFTER_RESULT.trimEnd().length;
       return Buffer.from(BEFORE_RESULT);
     }
     await this.return();

@@ -1,16 +1,21 @@
 import type { MessageSource, Status } from '@kontiki/grpc';
 import { Deferred } from '@kontiki/std';
 
+/** The length in JSON of a longer response is not computed, so the gateway sends it in several chunks or frames. */
+export const MAX_MEASURED_BYTES: number = 8 * 1024 * 1024;
+
 export interface MeasuredSource extends MessageSource {
   /** The length of the message in JSON, if it is known. */
   readonly jsonBytes?: number | undefined;
+  /** The same message from its start, so that it can be measured. Valid until this source has been read to its end. */
+  reopen?(): MessageSource;
 }
 
 /** A response from a source, for a caller in this process. */
 export class LargeResponse {
   readonly byteLength: number;
   readonly jsonBytes: number | undefined;
-  readonly #source: MessageSource;
+  readonly #source: MeasuredSource;
   readonly #sent = new Deferred<boolean>();
   readonly #aborted = new Deferred<Status>();
   #status: Status | undefined;
@@ -24,12 +29,28 @@ export class LargeResponse {
 
   /** A response that is in memory, for a caller that converts it in chunks. */
   static of(bytes: Uint8Array): LargeResponse {
-    let at = 0;
-    const read = async (into: Uint8Array): Promise<number> => {
-      into.set(bytes.subarray(at, (at += into.length)));
-      return into.length;
+    const reopen = (): MeasuredSource => {
+      let at = 0;
+      const read = async (into: Uint8Array): Promise<number> => {
+        into.set(bytes.subarray(at, (at += into.length)));
+        return into.length;
+      };
+      return { byteLength: bytes.length, read, reopen };
     };
-    return new LargeResponse({ byteLength: bytes.length, read });
+    return new LargeResponse(reopen());
+  }
+
+  /**
+   * A second reader of the message, which must finish before this one. If either fails, both do.
+   * @returns `undefined` if the source can be read only once
+   */
+  preview(): LargeResponse | undefined {
+    const source = this.#source.reopen?.();
+    if (source === undefined) return undefined;
+    const preview = new LargeResponse(source);
+    preview.sent.catch((error: unknown) => this.#sent.reject(error));
+    void this.#aborted.promise.then((status) => preview.abort(status));
+    return preview;
   }
 
   /** For the handler: see `UnaryCall.respondFrom` of `@kontiki/grpc`. */

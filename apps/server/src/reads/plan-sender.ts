@@ -153,7 +153,8 @@ export class PlanSender {
     onMeasured?.();
     reader.pin();
     const transfer = this.#transfer(call, reader, (error) => call.fail(error));
-    void call.respondFrom(transfer.sourceOf(message), revision).finally(() => transfer.end());
+    const source = { ...transfer.sourceOf(message), reopen: () => transfer.sourceOf(message.reopen()) };
+    void call.respondFrom(source, revision).finally(() => transfer.end());
   }
 
   #transfer(call: Call, reader: PlanReader, fail: (error: unknown) => void): Transfer {

@@ -1,9 +1,7 @@
 import { decodeKeyValue, type EventItem } from '@kontiki/mvcc';
 import { toJson } from '@kontiki/proto/json';
 import { concat } from '@kontiki/std';
-
-/** A response with more bytes of entries is not measured, and so the gateway sends it in several HTTP chunks. */
-const MAX_MEASURED_BYTES = 8 * 1024 * 1024;
+import { MAX_MEASURED_BYTES } from './large-response.js';
 
 /**
  * Computes the length that a watch response has in JSON, without converting its events. An HTTP chunk begins with its

@@ -1,7 +1,6 @@
 import { RpcError } from '@kontiki/daemon/grpc';
-import type { MessageSource } from '@kontiki/grpc';
 import { election, type rpc } from '@kontiki/proto';
-import type { LargeResponse } from '../reads/large-response.js';
+import type { LargeResponse, MeasuredSource } from '../reads/large-response.js';
 
 /** A field's tag and a length or number below 128: the beginning of a header, or the count of one key. */
 const SHORT_FIELD_BYTES = 2;
@@ -11,7 +10,7 @@ const SHORT_FIELD_BYTES = 2;
  * so only the header is replaced, and the count at the end is dropped.
  * @throws RpcError, as does `read`
  */
-export async function leaderSource(header: rpc.ResponseHeader, range: LargeResponse): Promise<MessageSource> {
+export async function leaderSource(header: rpc.ResponseHeader, range: LargeResponse): Promise<MeasuredSource> {
   const fill = async (into: Uint8Array): Promise<Uint8Array> => {
     const result = await range.readWhole(into);
     if (!(result instanceof Uint8Array)) throw new RpcError(result.code, result.details);
@@ -21,8 +20,16 @@ export async function leaderSource(header: rpc.ResponseHeader, range: LargeRespo
   await fill(new Uint8Array(headerBytes!));
   let head: Uint8Array = election.LeaderResponse.encode({ header, kv: undefined }).finish();
   let entryBytes = range.byteLength - headerBytes! - 2 * SHORT_FIELD_BYTES;
+  const byteLength = head.length + entryBytes;
   return {
-    byteLength: head.length + entryBytes,
+    byteLength,
+    reopen() {
+      let source: Promise<MeasuredSource> | undefined;
+      return {
+        byteLength,
+        read: async (into) => (await (source ??= leaderSource(header, range.preview()!))).read(into),
+      };
+    },
     async read(into) {
       const start = Math.min(head.length, into.length);
       into.set(head.subarray(0, start));

@@ -9,6 +9,7 @@ import { LEASE_NOT_FOUND_TTL } from '../consensus/lease-forwarder.js';
 import { RenewalStream } from '../consensus/renewal-stream.js';
 import { TimeToLiveEncoder } from '../consensus/time-to-live.js';
 import type { Parts } from '../member-parts.js';
+import type { MeasuredSource } from '../reads/large-response.js';
 import { encodeLeaseList } from './lease-list.js';
 import { respondEncoded } from './respond-encoded.js';
 import { ResponseWithHeader } from './response-with-header.js';
@@ -102,8 +103,12 @@ export function leaseService(
         const encoder = new TimeToLiveEncoder({ ...fields, keys });
         const { byteLength } = encoder;
         if (byteLength <= MAX_WHOLE_BYTES) return respondEncoded(call, encoder.take(byteLength), fields);
-        const read = async (into: Uint8Array): Promise<number> => encoder.read(into);
-        await call.respondFrom({ byteLength, read, summary: fields }, fields.header.revision);
+        const sourceOf = (from: TimeToLiveEncoder): MeasuredSource => ({
+          byteLength,
+          read: async (into) => from.read(into),
+          reopen: () => sourceOf(new TimeToLiveEncoder({ ...fields, keys })),
+        });
+        await call.respondFrom({ ...sourceOf(encoder), summary: fields }, fields.header.revision);
       };
       return void respond().catch((error: unknown) => call.fail(error));
     },

@@ -1,6 +1,7 @@
 import type { Socket } from 'node:net';
 import { type GrpcLimits, GrpcServer, type PlainHttpHandler, type PlainHttpResponse, StatusCode } from '@kontiki/grpc';
 import type { Clock, Logger } from '@kontiki/std';
+import { splitLines } from './line-chunks.js';
 import type { HttpResponse, StreamedHttpResponse } from './response.js';
 import type { HttpConnectionInfo, HttpServer } from './server.js';
 
@@ -24,9 +25,16 @@ export function createHttp2Handler(server: Http1Server, secure: boolean, maxBody
 function toHttp2({ status, headers, body }: HttpResponse | StreamedHttpResponse): PlainHttpResponse {
   const lowerCase = Object.entries(headers).map(([name, value]) => [name.toLowerCase(), value]);
   const all = { ...Object.fromEntries(lowerCase), date: new Date().toUTCString() };
-  if (typeof body !== 'string' && !(body instanceof Uint8Array)) return { status, headers: all, body };
+  if (typeof body !== 'string' && !(body instanceof Uint8Array)) {
+    return { status, headers: all, body: 'lineBytes' in body ? lineByLine(body) : body };
+  }
   const bytes = Buffer.from(body);
   return { status, headers: { ...all, 'content-length': String(bytes.length) }, body: bytes };
+}
+
+/** Each item gets its own DATA frames, and as in etcd, no frame may hold parts of two lines. */
+async function* lineByLine(body: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+  for await (const item of body) yield* splitLines(item);
 }
 
 /** The HTTP/2 server for addresses without gRPC: it takes the connections that {@link HttpServer} cannot serve. */

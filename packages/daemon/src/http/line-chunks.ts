@@ -1,18 +1,20 @@
 import { assert } from '@kontiki/std';
 
-const LINE_END = 0x0a;
+export const LINE_END = 0x0a;
 const CRLF = '\r\n';
 
 /**
- * A body of lines, each of which is sent as one HTTP chunk, because some clients parse every chunk by itself.
- * Each item must be whole lines, or a part of one line.
+ * A body of lines, each of which is sent as one HTTP chunk or WebSocket frame, because some clients parse every chunk or
+ * frame by itself. Each item must be whole lines, or a part of one line that is more than its line end.
  */
 export interface LineBody extends AsyncIterable<Uint8Array> {
   /**
-   * If the last item was the first part of a line: the length of that line, with its end. Where that is `undefined`,
-   * each part becomes a chunk.
+   * If the last item was the first part of a line: the length of that line, without its end. Where that is `undefined`,
+   * each part becomes a chunk or frame.
    */
   readonly lineBytes: number | undefined;
+  /** If false, the body is a single line without a line end. */
+  readonly hasLineEnds: boolean;
 }
 
 /** Cuts after each line end. */
@@ -48,9 +50,10 @@ export class LineChunks {
     for (const line of splitLines(item)) {
       const endsLine = line.at(-1) === LINE_END;
       if (this.#remainingBytes === 0) {
-        this.#remainingBytes = endsLine ? line.length : (this.#body.lineBytes ?? line.length);
+        const { lineBytes, hasLineEnds } = this.#body;
+        this.#remainingBytes = endsLine || lineBytes === undefined ? line.length : lineBytes + (hasLineEnds ? 1 : 0);
         parts.push(this.#remainingBytes.toString(16) + CRLF);
-      } else assert(endsLine && line.length === this.#remainingBytes, 'a line has the length that was announced');
+      } else assert(line.length === this.#remainingBytes, 'a line has the length that was announced');
       parts.push(line);
       this.#remainingBytes -= line.length;
       if (this.#remainingBytes === 0) parts.push(CRLF);
@@ -60,7 +63,7 @@ export class LineChunks {
 }
 
 /** Uses no shared slab, which bytes that wait for their client would keep in memory. */
-function join(parts: readonly (string | Uint8Array)[]): Uint8Array {
+export function join(parts: readonly (string | Uint8Array)[]): Uint8Array {
   const joined = Buffer.allocUnsafeSlow(parts.reduce((sum, { length }) => sum + length, 0));
   let at = 0;
   for (const part of parts) {

@@ -1,8 +1,11 @@
 import type { IncomingMessage } from 'node:http';
+import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { type WebSocket, WebSocketServer } from 'ws';
+import { copy } from '@kontiki/std';
+import { type Server, WebSocket, WebSocketServer } from 'ws';
 import type { BodyAdmission } from './body-admission.js';
-import { splitLines } from './line-chunks.js';
+import { LINE_END, type LineBody } from './line-chunks.js';
+import { LineFrames } from './line-frames.js';
 import { TLS_SLICE_BYTES } from './pump.js';
 import type { HttpRequest, HttpResponse, StreamedHttpResponse } from './response.js';
 import { WebSocketMessages } from './websocket-messages.js';
@@ -14,11 +17,51 @@ export type HandleRequest = (
   },
 ) => Promise<HttpResponse | StreamedHttpResponse>;
 
-const LINE_END = 0x0a;
+/** A WebSocket whose data frames are written to its socket in slices. Control frames must wait for the end of a frame. */
+class SlicedWebSocket extends WebSocket {
+  #isInFrame = false;
+  #waitingPong: (() => void) | undefined;
+  #waitingClose: (() => void) | undefined;
+
+  /** Of the pongs that wait, only the latest is sent, as RFC 6455 allows. */
+  override pong(data?: Uint8Array, mask?: boolean, callback?: (error?: Error) => void): void {
+    if (!this.#isInFrame) return super.pong(data, mask, callback);
+    const kept = data && copy(data);
+    this.#waitingPong = () => super.pong(kept, mask);
+    callback?.();
+  }
+
+  override close(code?: number, reason?: string | Buffer): void {
+    if (this.#isInFrame) this.#waitingClose ??= () => super.close(code, reason);
+    else super.close(code, reason);
+  }
+
+  /**
+   * Resolves when the socket has taken the bytes. Rejects if the connection is closing.
+   * @param endsInFrame  whether the last frame of `bytes` is continued by the next call
+   */
+  async write(socket: Socket, bytes: Uint8Array, endsInFrame: boolean): Promise<void> {
+    const sliceBytes = 'encrypted' in socket ? TLS_SLICE_BYTES : bytes.length;
+    for (let at = 0; at < bytes.length; at += sliceBytes) {
+      if (this.readyState !== WebSocket.OPEN) throw new Error('the WebSocket is closing');
+      await new Promise<void>((resolve, reject) => {
+        socket.write(bytes.subarray(at, at + sliceBytes), (error) => (error == null ? resolve() : reject(error)));
+        this.#isInFrame = endsInFrame || at + sliceBytes < bytes.length;
+        if (!this.#isInFrame) this.#sendWaitingFrames();
+      });
+    }
+  }
+
+  #sendWaitingFrames(): void {
+    this.#waitingPong?.();
+    this.#waitingClose?.();
+    this.#waitingPong = this.#waitingClose = undefined;
+  }
+}
 
 /**
  * WebSocket endpoint compatible with etcd's gateway. Client messages form the lines of a POST body; each line of the
- * response is sent as one message, which has a frame for each chunk of the line.
+ * response is sent as one message.
  * Browsers cannot set headers on WebSockets, so the token is passed as a subprotocol:
  * `new WebSocket(url, ['Bearer', token])`.
  */
@@ -26,7 +69,7 @@ export class WebSocketGateway {
   readonly #maxMessageBytes: number;
   readonly #admission: BodyAdmission;
   /** Created for the first connection: most members never have one. */
-  #server: WebSocketServer | undefined;
+  #server: Server<typeof SlicedWebSocket> | undefined;
 
   /** @param maxMessageBytes  a longer message closes the connection */
   constructor(maxMessageBytes: number, admission: BodyAdmission) {
@@ -37,6 +80,7 @@ export class WebSocketGateway {
   /** @param head  the bytes that followed the upgrade request */
   open(request: IncomingMessage, socket: Duplex, head: Buffer, handle: HandleRequest): void {
     this.#server ??= new WebSocketServer({
+      WebSocket: SlicedWebSocket,
       noServer: true,
       clientTracking: false,
       maxPayload: this.#maxMessageBytes,
@@ -46,18 +90,20 @@ export class WebSocketGateway {
       // An error is always followed by `close`.
       client.on('error', () => {});
       const messages = new WebSocketMessages(client, request.socket, this.#admission, this.#maxMessageBytes);
-      serve(client, messages, request, handle).catch(() => client.terminate());
+      serve(client, messages, request, handle).catch(() => {
+        // A closing handshake ends the connection by itself.
+        if (client.readyState === WebSocket.OPEN) client.terminate();
+      });
     });
   }
 }
 
 async function serve(
-  client: WebSocket,
+  client: SlicedWebSocket,
   more: WebSocketMessages,
   { url = '', headers, socket }: IncomingMessage,
   handle: HandleRequest,
 ): Promise<void> {
-  const frameBytes = 'encrypted' in socket ? TLS_SLICE_BYTES : Number.POSITIVE_INFINITY;
   const disconnected = new AbortController();
   client.once('close', () => disconnected.abort());
   const releaseBody = (): void => more.releaseTaken();
@@ -69,48 +115,39 @@ async function serve(
   releaseBody();
   if (response === undefined) return;
   const { body } = response;
-  if (typeof body === 'string' || body instanceof Uint8Array) await send(client, Buffer.from(body), true, frameBytes);
-  else {
-    let endsLine = true;
-    const chunks = body[Symbol.asyncIterator]();
-    // A loop of `for await` would keep the last chunk while it waits for the next.
-    const sendNext = async (): Promise<boolean> => {
-      const { done, value } = await chunks.next();
-      if (done === true) return false;
-      endsLine = value.at(-1) === LINE_END;
-      const lines = splitLines(value);
-      const last = lines.pop() ?? value;
-      // One write for all lines. If an earlier one fails, so does the last.
-      socket.cork();
-      for (const line of lines) client.send(line.subarray(0, -1), { binary: false });
-      const sent = send(client, last, endsLine, frameBytes);
-      socket.uncork();
-      await sent;
-      return true;
-    };
-    try {
-      while (await sendNext());
-    } finally {
-      await chunks.return?.();
-    }
-    if (!endsLine) await send(client, new Uint8Array(0), true, frameBytes);
-  }
+  if (typeof body === 'string' || body instanceof Uint8Array) await client.write(socket, framesOf(body), false);
+  else await sendLines(client, socket, body);
   client.close(1000);
 }
 
-/** Resolves when the bytes are written to the socket. @param fin  whether they end their message */
-async function send(client: WebSocket, line: Uint8Array, fin: boolean, frameBytes: number): Promise<void> {
-  let text = line.at(-1) === LINE_END ? line.subarray(0, -1) : line;
-  for (; text.length > frameBytes; text = text.subarray(frameBytes)) {
-    await sendFrame(client, text.subarray(0, frameBytes), false);
-  }
-  await sendFrame(client, text, fin);
+function framesOf(body: string | Uint8Array): Uint8Array {
+  const bytes = typeof body === 'string' ? Buffer.from(body) : body;
+  return LineFrames.ofMessage(bytes.at(-1) === LINE_END ? bytes.subarray(0, -1) : bytes);
 }
 
-function sendFrame(client: WebSocket, text: Uint8Array, fin: boolean): Promise<void> {
-  return new Promise((resolve, reject) => {
-    client.send(text, { binary: false, fin }, (error) => (error == null ? resolve() : reject(error)));
-  });
+async function sendLines(
+  client: SlicedWebSocket,
+  socket: Socket,
+  body: AsyncIterable<Uint8Array> | LineBody,
+): Promise<void> {
+  const frames = new LineFrames('lineBytes' in body ? body : {});
+  const items = body[Symbol.asyncIterator]();
+  const nextBytes = async (): Promise<Uint8Array | undefined> => {
+    const { done, value } = await items.next();
+    return done === true ? undefined : frames.encode(value);
+  };
+  // A loop of `for await` would keep the last item while it waits for the next.
+  const sendNext = async (): Promise<boolean> => {
+    const bytes = await nextBytes();
+    if (bytes !== undefined) await client.write(socket, bytes, frames.isInFrame);
+    return bytes !== undefined;
+  };
+  try {
+    while (await sendNext());
+  } finally {
+    await items.return?.();
+  }
+  await client.write(socket, frames.end(), false);
 }
 
 function bearerTokenOf(headers: IncomingMessage['headers']): { readonly authorization?: string } {

@@ -99,6 +99,11 @@ export class PlannedMessage {
     this.byteLength = pieces.reduce((sum, { byteLength }) => sum + byteLength, 0);
   }
 
+  /** The same message for another reader. Only for the responses of `measureResponse`, which can be read repeatedly. */
+  reopen(): PlannedMessage {
+    return new PlannedMessage(this.#pieces, this.summary);
+  }
+
   /** Fills `into` with the next bytes. @returns their number, which is smaller only at the end */
   *read(into: Uint8Array): Steps<number> {
     const chunk = new ChunkWriter(into);
