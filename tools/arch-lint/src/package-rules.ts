@@ -63,7 +63,11 @@ export const PACKAGES: Readonly<Record<string, PackageRules>> = {
   // The private packages: parts of the programs, which bundle them.
   daemon: {
     internal: ['std', 'proto', 'grpc'],
-    external: { ws: ['http/websocket-gateway.ts'], '@grpc/grpc-js': ['grpc-js/'], yaml: ['settings/'] },
+    external: {
+      ws: ['http/websocket-gateway.ts', 'http/sliced-websocket.ts'],
+      '@grpc/grpc-js': ['grpc-js/'],
+      yaml: ['settings/'],
+    },
     ioAllowed: [''],
   },
   cluster: { internal: ['std', 'proto', 'raft', 'rules', 'daemon'], external: {}, ioAllowed: [] },

@@ -1,13 +1,12 @@
 import type { IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { copy } from '@kontiki/std';
 import { type Server, WebSocket, WebSocketServer } from 'ws';
 import type { BodyAdmission } from './body-admission.js';
 import { LINE_END, type LineBody } from './line-chunks.js';
 import { LineFrames } from './line-frames.js';
-import { TLS_SLICE_BYTES } from './pump.js';
 import type { HttpRequest, HttpResponse, StreamedHttpResponse } from './response.js';
+import { SlicedWebSocket } from './sliced-websocket.js';
 import { WebSocketMessages } from './websocket-messages.js';
 
 /** Handles a WebSocket connection as a request with an open-ended body. */
@@ -17,47 +16,8 @@ export type HandleRequest = (
   },
 ) => Promise<HttpResponse | StreamedHttpResponse>;
 
-/** A WebSocket whose data frames are written to its socket in slices. Control frames must wait for the end of a frame. */
-class SlicedWebSocket extends WebSocket {
-  #isInFrame = false;
-  #waitingPong: (() => void) | undefined;
-  #waitingClose: (() => void) | undefined;
-
-  /** Of the pongs that wait, only the latest is sent, as RFC 6455 allows. */
-  override pong(data?: Uint8Array, mask?: boolean, callback?: (error?: Error) => void): void {
-    if (!this.#isInFrame) return super.pong(data, mask, callback);
-    const kept = data && copy(data);
-    this.#waitingPong = () => super.pong(kept, mask);
-    callback?.();
-  }
-
-  override close(code?: number, reason?: string | Buffer): void {
-    if (this.#isInFrame) this.#waitingClose ??= () => super.close(code, reason);
-    else super.close(code, reason);
-  }
-
-  /**
-   * Resolves when the socket has taken the bytes. Rejects if the connection is closing.
-   * @param endsInFrame  whether the last frame of `bytes` is continued by the next call
-   */
-  async write(socket: Socket, bytes: Uint8Array, endsInFrame: boolean): Promise<void> {
-    const sliceBytes = 'encrypted' in socket ? TLS_SLICE_BYTES : bytes.length;
-    for (let at = 0; at < bytes.length; at += sliceBytes) {
-      if (this.readyState !== WebSocket.OPEN) throw new Error('the WebSocket is closing');
-      await new Promise<void>((resolve, reject) => {
-        socket.write(bytes.subarray(at, at + sliceBytes), (error) => (error == null ? resolve() : reject(error)));
-        this.#isInFrame = endsInFrame || at + sliceBytes < bytes.length;
-        if (!this.#isInFrame) this.#sendWaitingFrames();
-      });
-    }
-  }
-
-  #sendWaitingFrames(): void {
-    this.#waitingPong?.();
-    this.#waitingClose?.();
-    this.#waitingPong = this.#waitingClose = undefined;
-  }
-}
+/** `ws` keeps its limit in 32 bits. */
+const MAX_PAYLOAD_BYTES = 2 ** 31 - 1;
 
 /**
  * WebSocket endpoint compatible with etcd's gateway. Client messages form the lines of a POST body; each line of the
@@ -74,7 +34,7 @@ export class WebSocketGateway {
   /** @param maxMessageBytes  a longer message closes the connection */
   constructor(maxMessageBytes: number, admission: BodyAdmission) {
     this.#admission = admission;
-    this.#maxMessageBytes = maxMessageBytes;
+    this.#maxMessageBytes = Math.min(maxMessageBytes, MAX_PAYLOAD_BYTES);
   }
 
   /** @param head  the bytes that followed the upgrade request */
