@@ -5,9 +5,10 @@ import { type ProxyFlag, proxyFlag } from './arguments.js';
 export const GRPC_PROXY_PURPOSE =
   'Forwards gRPC calls to the servers of a cluster. Identical watches are coalesced into one.';
 
-const MAX_INT32 = 2 ** 31 - 1;
 /** The default limit of servers. */
 export const DEFAULT_MAX_SEND_BYTES = 1_572_864;
+export const MAX_RECV_BYTES: number = 2 ** 31 - 1;
+export const DEFAULT_PING_TIMEOUT_MS = 20_000;
 
 export type GrpcProxyFlags = {
   readonly 'listen-addr': ProxyFlag<string>;
@@ -87,28 +88,36 @@ export const grpcProxyFlags: GrpcProxyFlags = {
     'Address that clients see in the member list; if empty, they see the addresses of the members',
   ),
   'resolver-prefix': proxyFlag(type.text, '', 'Key prefix under which the proxies of a cluster register'),
-  'resolver-ttl': proxyFlag(type.integer(0), '0', 'TTL in seconds of the registration under --resolver-prefix'),
+  'resolver-ttl': proxyFlag(
+    type.negativeAsZero(type.integer()),
+    '0',
+    'TTL in seconds of the registration under --resolver-prefix',
+  ),
   'metrics-addr': proxyFlag(type.text, '', 'Additional listen address for /metrics and /health, as a URL'),
   'max-send-bytes': proxyFlag(
-    type.integer(1),
+    type.negativeAsZero(type.integer()),
     String(DEFAULT_MAX_SEND_BYTES),
-    'Maximum size of a request in bytes. With the default, the proxy forwards requests of up to 2 MiB, and the servers apply their own limit',
+    'Maximum size of a request in bytes. With the default or 0, the proxy forwards requests of up to 2 MiB, and the servers apply their own limit',
   ),
-  'max-recv-bytes': proxyFlag(type.integer(1, MAX_INT32), String(MAX_INT32), 'Maximum size of a response in bytes'),
+  'max-recv-bytes': proxyFlag(
+    type.negativeAsZero(type.integer()),
+    String(MAX_RECV_BYTES),
+    'Maximum size of a response in bytes; 0 means the default',
+  ),
   'max-concurrent-streams': proxyFlag(
-    type.integer(1, 2 ** 32 - 1),
+    type.integer(0, 2 ** 32 - 1),
     '4294967295',
     'Maximum number of open calls per connection',
   ),
   'dial-keepalive-time': proxyFlag(type.duration, '0s', 'Idle time after which a server is pinged; 0 disables pings'),
-  'dial-keepalive-timeout': proxyFlag(type.duration, '20s', 'Timeout for a ping to a server'),
+  'dial-keepalive-timeout': proxyFlag(type.duration, '20s', 'Timeout for a ping to a server; 0 means the default'),
   'permit-without-stream': proxyFlag(type.boolean, 'false', 'Ping servers even while no call is open'),
   'grpc-engine': proxyFlag(
     type.choice(...GRPC_ENGINES),
     'builtin',
     'HTTP/2 and gRPC implementation for client connections: builtin or grpc-js',
   ),
-  'grpc-keepalive-min-time': proxyFlag(type.duration, '5s', 'Minimum interval between pings from a client'),
+  'grpc-keepalive-min-time': proxyFlag(type.durationFromZero, '5s', 'Minimum interval between pings from a client'),
   'grpc-keepalive-interval': proxyFlag(
     type.duration,
     '2h',
@@ -129,7 +138,7 @@ export const grpcProxyFlags: GrpcProxyFlags = {
   'client-crl-file': proxyFlag(type.text, '', 'Certificate revocation list for clients'),
   'auto-tls': proxyFlag(type.boolean, 'false', 'Without --cert-file, create a self-signed certificate'),
   'self-signed-cert-validity': proxyFlag(
-    type.integer(1),
+    type.integer(0),
     '1',
     'Validity in years of the certificate that --auto-tls creates',
   ),

@@ -1,5 +1,5 @@
 import type { ConnectionOptions } from 'node:tls';
-import { bindProblem, distinctListeners, type EndpointUrl, isSecure, parseUrls } from '@kontiki/daemon/flags';
+import { distinctListeners, type EndpointUrl, isSecure, parseUrls } from '@kontiki/daemon/flags';
 import { type GrpcEngineOptions, needsBuiltinEngine, unknownPath } from '@kontiki/daemon/grpc';
 import { loadGrpcJs } from '@kontiki/daemon/grpc-js';
 import { createHttp2Handler, createPageGuard, Http2Server, HttpServer } from '@kontiki/daemon/http';
@@ -15,7 +15,12 @@ import { systemClock, systemRandom } from '@kontiki/std/node';
 import type { ValuesOf } from './arguments.js';
 import { openDialTls } from './dial-tls.js';
 import { resolveEndpoints } from './endpoints.js';
-import { DEFAULT_MAX_SEND_BYTES, type grpcProxyFlags } from './grpc-proxy-flags.js';
+import {
+  DEFAULT_MAX_SEND_BYTES,
+  DEFAULT_PING_TIMEOUT_MS,
+  type grpcProxyFlags,
+  MAX_RECV_BYTES,
+} from './grpc-proxy-flags.js';
 import { OwnAddress } from './own-address.js';
 import { openProxyMethods } from './proxy-methods.js';
 import { proxyRoutes } from './proxy-routes.js';
@@ -73,7 +78,7 @@ async function start(values: Values, log: Logger, stopSteps: CleanupStack): Prom
     stopSteps.push(() => timer.cancel());
   }
 
-  const maxSendBytes = values['max-send-bytes'];
+  const maxSendBytes = values['max-send-bytes'] || DEFAULT_MAX_SEND_BYTES;
   const intervalMs = values['grpc-keepalive-interval'];
   const engine: GrpcEngineOptions = {
     methods,
@@ -81,7 +86,7 @@ async function start(values: Values, log: Logger, stopSteps: CleanupStack): Prom
     logger: log,
     limits: {
       maxReceiveBytes: maxSendBytes + (maxSendBytes === DEFAULT_MAX_SEND_BYTES ? OVERHEAD_BYTES : 0),
-      maxConcurrentStreams: Math.min(values['max-concurrent-streams'], MAX_STREAMS),
+      maxConcurrentStreams: Math.min(values['max-concurrent-streams'] || MAX_STREAMS, MAX_STREAMS),
       keepaliveIntervalMs: intervalMs > 0 ? intervalMs : Number.POSITIVE_INFINITY,
       ...(values['grpc-keepalive-timeout'] > 0 && { keepaliveTimeoutMs: values['grpc-keepalive-timeout'] }),
     },
@@ -164,6 +169,9 @@ function checkFlags(values: Values, given: ReadonlySet<string>): void {
   if (prefix !== '' && values['advertise-client-url'] === '') {
     throw new Error('invalid advertise-client-url "": --resolver-prefix needs an address to register');
   }
+  if (values['auto-tls'] && values['self-signed-cert-validity'] === 0) {
+    throw new Error('--self-signed-cert-validity must be at least 1 with --auto-tls');
+  }
   for (const name of ['key-file', 'trusted-ca-file', 'client-crl-file'] as const) {
     if (values[name] === '' || servesTls(values)) continue;
     throw new Error(`--${name} needs --cert-file: without it the proxy would let in every client, without TLS`);
@@ -192,8 +200,6 @@ function listenerOptions(values: Values): {
   const address = values['listen-addr'].replace(/^:/, '[::]:');
   const parsed = parseUrls(`${servesTls(values) ? 'https' : 'http'}://${address}`);
   if ('problem' in parsed) throw new Error(`--listen-addr: ${parsed.problem}`);
-  const problem = bindProblem(parsed.value);
-  if (problem !== undefined) throw new Error(problem);
   const versions = tlsVersions({ ...values, 'cipher-suites': values['listen-cipher-suites'] });
   if ('problem' in versions) throw new Error(versions.problem);
   const client = tlsSide({
@@ -218,15 +224,15 @@ function listenerOptions(values: Values): {
 }
 
 function createChannel(values: Values, address: string, secure: boolean, tls: ConnectionOptions): GrpcChannel {
-  const timeMs = values['dial-keepalive-time'];
+  const { 'dial-keepalive-time': timeMs, 'dial-keepalive-timeout': timeoutMs } = values;
   return new GrpcChannel({
     address,
     clock,
     ...(secure && { tls }),
-    maxMessageBytes: values['max-recv-bytes'],
+    maxMessageBytes: Math.min(values['max-recv-bytes'] || MAX_RECV_BYTES, MAX_RECV_BYTES),
     keepalive: {
       timeMs: timeMs > 0 ? timeMs : Number.POSITIVE_INFINITY,
-      timeoutMs: Math.max(1, values['dial-keepalive-timeout']),
+      timeoutMs: timeoutMs > 0 ? Math.max(1, timeoutMs) : DEFAULT_PING_TIMEOUT_MS,
       withoutCalls: values['permit-without-stream'],
     },
   });

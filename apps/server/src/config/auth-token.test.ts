@@ -12,13 +12,12 @@ it('accepts the syntax of etcd', () => {
 });
 
 it.each([
-  ['simple,ttl=5m', 'simple takes no options'],
+  ['simple,ttl', 'expected name=value, not "ttl"'],
   ['jwt', 'sign-method must be one of'],
   ['jwt,sign-method=none,priv-key=a', 'sign-method must be one of'],
   ['jwt,sign-method=HS256,pub-key=a', 'HS256 needs priv-key'],
   ['jwt,sign-method=RS256', 'one of pub-key and priv-key is needed'],
   ['jwt,sign-method=RS256,pub-key=a,pub-key=b', 'pub-key is given twice'],
-  ['jwt,sign-method=RS256,pub-key=a,key=b', 'not "key=b"'],
   ['jwt,sign-method=RS256,pub-key=a,ttl=5', 'ttl must be a duration'],
 ])('refuses %j', (text, why) => {
   expect(authToken(text)).toEqual({ problem: expect.stringContaining(why) });

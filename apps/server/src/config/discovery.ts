@@ -51,13 +51,6 @@ function registryOptions(flags: FlagValues): Parsed<RegistryOptions> {
     if (address === '') return { problem: `--discovery-endpoints: expected host:port or a URL instead of ${text}` };
     endpoints.push({ address, secure: scheme === undefined ? isSecure : scheme === 'https' });
   }
-  const times = [
-    'discovery-dial-timeout',
-    'discovery-request-timeout',
-    'discovery-keepalive-time',
-    'discovery-keepalive-timeout',
-  ] as const;
-  for (const name of times) if (flags[name] <= 0) return { problem: `--${name} must be above 0` };
   const [, user = '', password] = /^([^:]*)(?::(.*))?$/s.exec(flags['discovery-user']) ?? [];
   if (user !== '' && password === undefined && flags['discovery-password'] === '') {
     return { problem: '--discovery-user needs a password: set --discovery-password, or name:password' };

@@ -243,7 +243,6 @@ describe('conflicting flags', () => {
       ['--listen-client-http-urls=http://localhost:2379'],
       'cannot bind both --listen-client-urls and --listen-client-http-urls on the same url http://localhost:2379',
     ],
-    [['--listen-peer-urls='], '--listen-peer-urls needs at least one URL'],
     [
       ['--auto-compaction-mode=revision', '--auto-compaction-retention=many'],
       'invalid value "many" for --auto-compaction-retention: expected a number of revisions in revision mode',
@@ -270,9 +269,9 @@ describe('conflicting flags', () => {
     ],
     [
       ['--enable-log-rotation', '--log-outputs=a', '--log-rotation-config-json={"maxsize":"x"}'],
-      'invalid log rotation config: maxsize must be a whole number of at least 0',
+      'invalid log rotation config: maxsize must be a whole number',
     ],
-    [['--warning-apply-duration=-1s'], '--warning-apply-duration must not be negative (set to -1s)'],
+    [['--data-check-interval=-1s'], '--data-check-interval must not be negative (set to -1s)'],
   ])('%j is refused', (argv, expected) => {
     expect(message(argv)).toBe(expected);
   });

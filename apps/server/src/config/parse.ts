@@ -10,6 +10,7 @@ import {
   type Settings,
   type Warning,
 } from '@kontiki/daemon/settings';
+import { authTokenWarnings } from './auth-token.js';
 import { buildOptions, configWarnings } from './build.js';
 import { readCommandLine } from './command-line.js';
 import { type Environment, readEnvironment } from './environment.js';
@@ -162,6 +163,7 @@ function run(
       ...warnings,
       ...certificateFlagWarnings(values),
       ...retentionWarnings(values),
+      ...authTokenWarnings(values['auth-token']),
       ...configWarnings(options),
     ],
     hasDefaultLog: !given.has('log-format') && !given.has('log-outputs'),

@@ -12,6 +12,7 @@ import {
   type Warning,
 } from '@kontiki/daemon/settings';
 import type { Logger } from '@kontiki/std';
+import { authTokenWarnings } from '../config/auth-token.js';
 import { buildOptions, configWarnings } from '../config/build.js';
 import type { ServerOptions } from '../config/options.js';
 import { certificateFlagWarnings } from '../config/tls.js';
@@ -83,6 +84,7 @@ export function parseMemberOptions(given: MemberOptions): {
       ...warnings,
       ...certificateFlagWarnings(values),
       ...retentionWarnings(values),
+      ...authTokenWarnings(values['auth-token']),
       ...configWarnings(options),
     ],
   };

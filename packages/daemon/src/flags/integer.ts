@@ -2,13 +2,18 @@ import type { Parsed } from './parsed.js';
 
 const FORM = /^([+-]?)(0[xX]_?|0[oO]_?|0[bB]_?|0_?)?([0-9a-fA-F]+(?:_[0-9a-fA-F]+)*)?$/;
 
+const MIN_INT64 = -(2n ** 63n);
+const MAX_UINT64 = 2n ** 64n - 1n;
+const MAX_SAFE = BigInt(Number.MAX_SAFE_INTEGER);
+
 /**
  * Parses an integer like Go's flag package: decimal, `0x`, `0o`, `0b`, or octal with a leading `0`; `_` between digits.
+ * A 64-bit number beyond the safe integers is read as the nearest safe one: no count or size can reach either.
  *
  * @param range  inclusive
  */
 export function parseInteger(text: string, range: { readonly min: number; readonly max: number }): Parsed<number> {
-  const value = read(text);
+  const value = saturate(read(text));
   if (value === undefined) {
     const hint = /^[1-9]\d* *[a-z]+$/i.test(text) ? ', without a unit' : '';
     return { problem: `expected a whole number${limits(range)}${hint}` };
@@ -17,6 +22,11 @@ export function parseInteger(text: string, range: { readonly min: number; readon
     return { problem: `value out of range, expected a whole number${limits(range)}` };
   }
   return { value: Number(value) };
+}
+
+function saturate(value: bigint | undefined): bigint | undefined {
+  if (value === undefined || value < MIN_INT64 || value > MAX_UINT64) return value;
+  return value > MAX_SAFE ? MAX_SAFE : value < -MAX_SAFE ? -MAX_SAFE : value;
 }
 
 function read(text: string): bigint | undefined {

@@ -36,6 +36,11 @@ export function parseUrls(text: string): Parsed<readonly EndpointUrl[]> {
 }
 
 function parseUrl(text: string): Parsed<EndpointUrl> {
+  // The forms of gRPC's names: `unix:/absolute/path` and `unix:relative/path`.
+  const [, unixScheme, socketPath] = /^(unixs?):(?!\/\/)([^?#\s]+)$/.exec(text) ?? [];
+  if (socketPath !== undefined) {
+    return { value: { kind: 'unix', scheme: unixScheme as 'unix' | 'unixs', path: socketPath, text } };
+  }
   const match = /^([a-zA-Z][a-zA-Z0-9+.-]*):\/\/([^/?#]*)([^?#]*)$/.exec(text);
   const scheme = match?.[1]?.toLowerCase() ?? '';
   if (match === null || !['http', 'https', 'unix', 'unixs'].includes(scheme)) {

@@ -18,6 +18,8 @@ export interface ValueType<T> {
   readonly implicitValue?: string;
   /** An empty text means the default, because scripts pass variables that may be unset. */
   readonly emptyIsDefault?: true;
+  /** Whether a text that `parse` rejects is replaced by the default, with a warning. */
+  readonly fallsBack?: (text: string) => boolean;
   /** Converts a YAML scalar to the syntax of the command line. Absent if they are the same. */
   readonly fromYaml?: (text: string) => string;
 }
@@ -71,6 +73,22 @@ export function integerOrZero(min: number, max: number): ValueType<number> {
   return { ...inRange, parse: (value) => (value === '0' ? { value: 0 } : inRange.parse(value)) };
 }
 
+/** Reads a negative value as 0. */
+export function negativeAsZero(type: ValueType<number>): ValueType<number> {
+  return {
+    ...type,
+    parse(value) {
+      const parsed = type.parse(value);
+      return 'value' in parsed && parsed.value < 0 ? { value: 0 } : parsed;
+    },
+  };
+}
+
+/** For a flag with which etcd starts although it cannot use the value. @param accepted  what etcd starts with */
+export function withFallback<T>(type: ValueType<T>, accepted: ValueType<unknown>): ValueType<T> {
+  return { ...type, fallsBack: (value) => 'value' in accepted.parse(value) };
+}
+
 /** Text that may be a number, which YAML files may write as `1e3`. */
 export const textOrInteger: ValueType<string> = { ...text, fromYaml: integerFromYaml, emptyIsDefault: true };
 
@@ -86,6 +104,9 @@ export const duration: ValueType<number> = {
   format: formatDuration,
   fromYaml: durationFromYaml,
 };
+
+/** Milliseconds. A negative duration is read as 0. */
+export const durationFromZero: ValueType<number> = negativeAsZero(duration);
 
 const SIZE_UNITS = ['', 'k', 'm', 'g', 't'];
 

@@ -17,7 +17,7 @@ export function booleanFromYaml(text: string): string {
 export function integerFromYaml(text: string): string {
   if (INTEGER.test(text) || !FLOAT.test(text)) return text;
   const value = Number(text.replaceAll('_', ''));
-  return Number.isSafeInteger(value) ? String(value) : text;
+  return Number.isInteger(value) && Math.abs(value) < 2 ** 64 ? String(BigInt(value)) : text;
 }
 
 /** A number without a unit is in nanoseconds, as in etcd's configuration file: `5000000000` becomes `5000000000ns`. */

@@ -1,4 +1,4 @@
-import type { ValueType } from '../flags/index.js';
+import { type EndpointUrl, type ValueType, valueTypes } from '../flags/index.js';
 
 export type FlagGroup =
   | 'Member'
@@ -22,7 +22,7 @@ export interface Flag<T> {
   readonly help: string;
   /** First minor version of etcd with this name; `Kontiki` if etcd does not have the flag. */
   readonly since: '3.4' | '3.5' | '3.6' | 'Kontiki';
-  /** 0 means the default, as in etcd. */
+  /** 0 or an empty list means the default, as in etcd. */
   readonly zeroIsDefault?: true;
   /** Set if every value is accepted and none has an effect: why. */
   readonly withoutEffect?: string;
@@ -47,4 +47,9 @@ export function flag<T>(
 export function flagOrDefault(...args: Parameters<typeof flag<number>>): Flag<number> {
   const [group, type, defaultValue, since, help] = args;
   return { ...flag(group, type, defaultValue, since, `${help}; 0 means the default`), zeroIsDefault: true };
+}
+
+/** Creates a flag that needs at least one URL, so that an empty value means the default. */
+export function requiredUrls(group: FlagGroup, defaultValue: string, help: string): Flag<readonly EndpointUrl[]> {
+  return { ...flag(group, valueTypes.urls, defaultValue, '3.4', help), zeroIsDefault: true };
 }

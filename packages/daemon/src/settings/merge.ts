@@ -34,7 +34,8 @@ export function merge(settings: Settings, warnings: Warning[]): Parsed<Merged> {
     else if (reason !== undefined && !isDefault(setting)) warnings.push(withoutEffect(name, reason));
     if (!Object.hasOwn(FLAGS, known.name)) continue;
     given.add(known.name as FlagName);
-    if (value !== 0 || known.flag.zeroIsDefault !== true) values.set(known.name, value);
+    const isZero = value === 0 || (Array.isArray(value) && value.length === 0);
+    if (!isZero || known.flag.zeroIsDefault !== true) values.set(known.name, value);
   }
   const all: Record<string, unknown> = {};
   for (const name of Object.keys(FLAGS) as FlagName[]) {

@@ -53,6 +53,12 @@ export function addSetting(name: string, text: string, origin: Origin, into: Set
   if (text.trim() === '' && type.emptyIsDefault === true) return undefined;
   const parsed: Parsed<unknown> = type.parse(type.label === 'text' ? text : text.trim());
   if ('problem' in parsed) {
+    if (type.fallsBack?.(text.trim()) === true) {
+      const message = `invalid value "${printable(text)}" for ${origin}: ${parsed.problem}; using the default`;
+      into.warnings.push({ message, fields: { flag: name, default: known.flag.defaultValue } });
+      into.settings.delete(name);
+      return undefined;
+    }
     const hint = LEFTOVERS.find(([leftover]) => leftover.test(text))?.[1] ?? bytesHint(name, text);
     return `invalid value "${printable(text)}" for ${origin}: ${parsed.problem}${hint}`;
   }

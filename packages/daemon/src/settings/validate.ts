@@ -88,15 +88,6 @@ function memoryProblem({ 'memory-budget': bytes }: FlagValues): string | undefin
 }
 
 function urlProblem(values: FlagValues): string | undefined {
-  const required = [
-    'listen-peer-urls',
-    'listen-client-urls',
-    'initial-advertise-peer-urls',
-    'advertise-client-urls',
-  ] as const;
-  for (const name of required) {
-    if (values[name].length === 0) return `--${name} needs at least one URL`;
-  }
   const bound = ['listen-peer-urls', 'listen-client-urls', 'listen-client-http-urls', 'listen-metrics-urls'] as const;
   for (const name of bound) {
     const problem = bindProblem(values[name]);
@@ -129,20 +120,7 @@ function timeProblem(values: FlagValues): string | undefined {
   }
   const hashCheckMs = values['compact-hash-check-time'];
   if (hashCheckMs <= 0) return `--compact-hash-check-time must be >0 (set to ${formatDuration(hashCheckMs)})`;
-  const notNegative = [
-    'backend-batch-interval',
-    'watch-progress-notify-interval',
-    'grpc-keepalive-min-time',
-    'grpc-keepalive-interval',
-    'grpc-keepalive-timeout',
-    'warning-unary-request-duration',
-    'warning-apply-duration',
-    'compaction-sleep-interval',
-    'corrupt-check-time',
-    'data-check-interval',
-    'promote-learners-after',
-  ] as const;
-  for (const name of notNegative) {
+  for (const name of ['data-check-interval', 'promote-learners-after'] as const) {
     if (values[name] < 0) return `--${name} must not be negative (set to ${formatDuration(values[name])})`;
   }
   return undefined;
@@ -195,7 +173,7 @@ export function logOutputs(names: readonly string[]): Parsed<readonly LogOutput[
   if (names.length === 0) return { problem: '--log-outputs needs at least one output' };
   const outputs = new Map<string, LogOutput>();
   for (const name of names) {
-    if (name === 'default' && names.length > 1) {
+    if (name === 'default' && new Set(names).size > 1) {
       return { problem: 'multi logoutput for "default" is not supported yet: name stderr instead' };
     }
     if (name === 'stdout') outputs.set(name, { kind: 'stdout' });
@@ -222,22 +200,21 @@ export function logRotation(values: FlagValues): Parsed<LogRotationOptions | und
   } catch {
     return { problem: `improperly formatted log rotation config: ${text} is not JSON` };
   }
-  if (typeof config !== 'object' || config === null || Array.isArray(config)) {
+  if (typeof config !== 'object' || Array.isArray(config)) {
     return { problem: 'invalid log rotation config: expected a JSON object' };
   }
   const numbers = { maxsize: 100, maxage: 0, maxbackups: 0 };
   const switches = { localtime: false, compress: false };
-  for (const [key, value] of Object.entries(config)) {
+  // As in Go, keys match in any case, and unknown keys and null are ignored.
+  for (const [name, value] of Object.entries(config ?? {})) {
+    const key = name.toLowerCase();
+    if (value === null) continue;
     if (Object.hasOwn(numbers, key)) {
-      if (!Number.isSafeInteger(value) || (value as number) < 0) {
-        return { problem: `invalid log rotation config: ${key} must be a whole number of at least 0` };
-      }
-      numbers[key as keyof typeof numbers] = value as number;
+      if (!Number.isInteger(value)) return { problem: `invalid log rotation config: ${key} must be a whole number` };
+      numbers[key as keyof typeof numbers] = Math.min(Math.max(0, value as number), Number.MAX_SAFE_INTEGER);
     } else if (Object.hasOwn(switches, key)) {
       if (typeof value !== 'boolean') return { problem: `invalid log rotation config: ${key} must be true or false` };
       switches[key as keyof typeof switches] = value;
-    } else {
-      return { problem: `invalid log rotation config: unknown key ${key}` };
     }
   }
   return {

@@ -26,6 +26,11 @@ describe('a self-signed certificate', () => {
     );
   });
 
+  it('expires in the last year that a certificate can name, at the latest', () => {
+    const { cert } = selfSigned({ hosts: [], years: Number.MAX_SAFE_INTEGER, nowMs: NOW });
+    expect(new X509Certificate(cert).validTo).toContain('9999');
+  });
+
   it('is signed with its own key and valid for the requested time, also beyond 2049', () => {
     for (const years of [1, 100]) {
       const { cert, key } = selfSigned({ hosts: ['localhost'], years, nowMs: NOW });

@@ -15,6 +15,8 @@ export interface SelfSignedOptions {
 }
 
 const YEAR_MS = 365 * 86_400_000;
+/** The year of a certificate has four digits. */
+const LATEST_MS = Date.UTC(9999, 11, 31, 23, 59, 59);
 /** A certificate with less remaining validity is replaced. */
 const MIN_REMAINING_MS = 30 * 86_400_000;
 const ECDSA_WITH_SHA256 = der(Tag.Sequence, derObjectId('1.2.840.10045.4.3.2'));
@@ -47,7 +49,7 @@ export function selfSigned({ hosts, years, nowMs }: SelfSignedOptions): {
     derInteger(randomBytes(16)),
     ECDSA_WITH_SHA256,
     name,
-    der(Tag.Sequence, derTime(nowMs), derTime(nowMs + years * YEAR_MS)),
+    der(Tag.Sequence, derTime(nowMs), derTime(Math.min(nowMs + years * YEAR_MS, LATEST_MS))),
     name,
     publicKey.export({ type: 'spki', format: 'der' }),
     der(0xa3, der(Tag.Sequence, ...extensions(hosts))),

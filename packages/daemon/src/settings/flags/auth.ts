@@ -23,14 +23,14 @@ export const authFlags: FlagTable<AuthFlags> = {
   ),
   'bcrypt-cost': flagOrDefault(
     'Auth',
-    type.integerOrZero(4, 31),
+    type.withFallback(type.integerOrZero(4, 31), type.integer(0)),
     '10',
     '3.4',
-    'Cost factor for hashing passwords with bcrypt; each increment doubles the time',
+    'Cost factor for hashing passwords with bcrypt, from 4 to 31; each increment doubles the time',
   ),
   'auth-token-ttl': flagOrDefault(
     'Auth',
-    type.integer(0, 31_536_000),
+    type.integer(0),
     '300',
     '3.4',
     'Lifetime of a simple token in seconds, counted from its last use',

@@ -1,5 +1,5 @@
 import { type EndpointUrl, valueTypes as type } from '../../flags/index.js';
-import { type FlagTable, flag } from '../flag.js';
+import { type FlagTable, flag, requiredUrls } from '../flag.js';
 
 export interface ClusteringFlags {
   readonly 'initial-advertise-peer-urls': readonly EndpointUrl[];
@@ -26,11 +26,9 @@ export interface ClusteringFlags {
 }
 
 export const clusteringFlags: FlagTable<ClusteringFlags> = {
-  'initial-advertise-peer-urls': flag(
+  'initial-advertise-peer-urls': requiredUrls(
     'Clustering',
-    type.urls,
     'http://localhost:2380',
-    '3.4',
     'URLs at which other members reach this member. In a new cluster, the member ID is derived from them',
   ),
   'initial-cluster': flag(
@@ -54,11 +52,9 @@ export const clusteringFlags: FlagTable<ClusteringFlags> = {
     '3.4',
     'Unique name of a new cluster. The cluster ID and the member IDs are derived from it',
   ),
-  'advertise-client-urls': flag(
+  'advertise-client-urls': requiredUrls(
     'Clustering',
-    type.urls,
     'http://localhost:2379',
-    '3.4',
     'URLs at which clients reach this member; required if --listen-client-urls is set',
   ),
   'pre-vote': flag(
@@ -154,7 +150,7 @@ export const clusteringFlags: FlagTable<ClusteringFlags> = {
   ),
   'downgrade-check-time': flag(
     'Clustering',
-    type.duration,
+    type.durationFromZero,
     '5s',
     '3.6',
     'Interval at which the leader checks whether a downgrade is complete; 0 disables the check',

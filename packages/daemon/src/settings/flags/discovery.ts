@@ -1,5 +1,5 @@
 import { valueTypes as type } from '../../flags/index.js';
-import { type FlagTable, flag } from '../flag.js';
+import { type FlagTable, flag, flagOrDefault } from '../flag.js';
 
 export interface DiscoveryFlags {
   readonly 'discovery-srv': string;
@@ -49,30 +49,30 @@ export const discoveryFlags: FlagTable<DiscoveryFlags> = {
     '3.6',
     'Client URLs of the discovery service: a running etcd or Kontiki cluster in which the initial members register and find each other',
   ),
-  'discovery-dial-timeout': flag(
+  'discovery-dial-timeout': flagOrDefault(
     'Discovery',
-    type.duration,
+    type.durationFromZero,
     '2s',
     '3.6',
     'Timeout for connecting to the discovery service',
   ),
-  'discovery-request-timeout': flag(
+  'discovery-request-timeout': flagOrDefault(
     'Discovery',
-    type.duration,
+    type.durationFromZero,
     '5s',
     '3.6',
     'Timeout for a request to the discovery service',
   ),
-  'discovery-keepalive-time': flag(
+  'discovery-keepalive-time': flagOrDefault(
     'Discovery',
-    type.duration,
+    type.durationFromZero,
     '2s',
     '3.6',
     'Idle time after which the discovery service is pinged during a request',
   ),
-  'discovery-keepalive-timeout': flag(
+  'discovery-keepalive-timeout': flagOrDefault(
     'Discovery',
-    type.duration,
+    type.durationFromZero,
     '6s',
     '3.6',
     'Timeout for a ping to the discovery service, after which the connection is closed',

@@ -1,6 +1,6 @@
 import { type EndpointUrl, valueTypes as type } from '../../flags/index.js';
 import { GRPC_ENGINES, type GrpcEngineName } from '../../grpc/index.js';
-import { type FlagTable, flag, flagOrDefault } from '../flag.js';
+import { type FlagTable, flag, flagOrDefault, requiredUrls } from '../flag.js';
 
 export interface MemberFlags {
   readonly name: string;
@@ -73,12 +73,10 @@ export const memberFlags: FlagTable<MemberFlags> = {
     '3.4',
     'Start the first election without waiting for a whole election timeout',
   ),
-  'listen-peer-urls': flag('Member', type.urls, 'http://localhost:2380', '3.4', 'Listen addresses for other members'),
-  'listen-client-urls': flag(
+  'listen-peer-urls': requiredUrls('Member', 'http://localhost:2380', 'Listen addresses for other members'),
+  'listen-client-urls': requiredUrls(
     'Member',
-    type.urls,
     'http://localhost:2379',
-    '3.4',
     'Listen addresses for clients. They serve gRPC, and also HTTP unless --listen-client-http-urls is set. Use IP addresses, localhost or Unix sockets',
   ),
   'listen-client-http-urls': flag(
@@ -108,14 +106,14 @@ export const memberFlags: FlagTable<MemberFlags> = {
   ),
   'backend-batch-interval': flag(
     'Member',
-    type.duration,
+    type.durationFromZero,
     '0s',
     '3.4',
     'Maximum time before a backend commit; 0 means 100ms',
   ),
   'backend-batch-limit': flag(
     'Member',
-    count,
+    type.negativeAsZero(type.integer()),
     '0',
     '3.4',
     'Maximum number of changes in a backend commit; 0 means 10000',
@@ -165,21 +163,21 @@ export const memberFlags: FlagTable<MemberFlags> = {
   ),
   'grpc-keepalive-min-time': flag(
     'Member',
-    type.duration,
+    type.durationFromZero,
     '5s',
     '3.4',
     'Minimum interval between pings from a client. A client that pings more often, or without an open call, is disconnected (GOAWAY)',
   ),
   'grpc-keepalive-interval': flag(
     'Member',
-    type.duration,
+    type.durationFromZero,
     '2h',
     '3.4',
     'Idle time after which a client is pinged; 0 disables pings',
   ),
   'grpc-keepalive-timeout': flag(
     'Member',
-    type.duration,
+    type.durationFromZero,
     '20s',
     '3.4',
     'Timeout for a ping to a client, after which the connection is closed',

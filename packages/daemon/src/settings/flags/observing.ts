@@ -26,7 +26,7 @@ export interface ObservingFlags {
 export const observingFlags: FlagTable<ObservingFlags> = {
   metrics: flag(
     'Profiling and monitoring',
-    type.choice('basic', 'extensive'),
+    type.withFallback(type.choice('basic', 'extensive'), type.text),
     'basic',
     '3.4',
     'Level of detail of the metrics: basic or extensive. extensive adds the durations of gRPC streams, and of methods that have not been called yet',
@@ -75,7 +75,7 @@ export const observingFlags: FlagTable<ObservingFlags> = {
   ),
   'distributed-tracing-sampling-rate': flag(
     'Profiling and monitoring',
-    type.integer(0, 1_000_000),
+    type.withFallback(type.integer(0, 1_000_000), type.integer()),
     '0',
     '3.6',
     'Number of calls to trace per million. For a call with a traceparent header, that header decides',
@@ -133,7 +133,7 @@ export const observingFlags: FlagTable<ObservingFlags> = {
   ),
   'warning-unary-request-duration': flagOrDefault(
     'Logging',
-    type.duration,
+    type.durationFromZero,
     '300ms',
     '3.6',
     'Log a warning for unary calls that take longer than this',

@@ -97,7 +97,7 @@ export const securityFlags: FlagTable<SecurityFlags> = {
   ),
   'self-signed-cert-validity': flag(
     'Security',
-    type.integer(0, 1000),
+    type.integer(0),
     '1',
     '3.5',
     'Validity in years of certificates that --auto-tls and --peer-auto-tls create',
