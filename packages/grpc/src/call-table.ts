@@ -7,10 +7,10 @@ import type { MessageSource, OutgoingMessage } from './method.js';
 import type { PlainHttpHandler, PlainHttpResponse } from './plain-http.js';
 import { PlainHttpStream } from './plain-http-stream.js';
 import { RecentStreams } from './recent-streams.js';
-import type { RequestHead } from './request-headers.js';
+import { metadataOf, type RequestHead } from './request-headers.js';
 import { ResponseSender } from './response-sender.js';
 import type { ServerContext } from './server-context.js';
-import type { CallConnection, Deferrable, ServerStream } from './server-stream.js';
+import type { CallConnection, Deferrable, ServerStream, Startable } from './server-stream.js';
 import { checkStatus, type Status, StatusCode } from './status.js';
 import { StreamTable } from './stream-table.js';
 import { UnaryStream } from './unary-stream.js';
@@ -71,6 +71,8 @@ export class CallTable implements CallConnection {
   readonly #recent = new RecentStreams();
   /** Complete calls that wait for their handler because too much output is queued. */
   readonly #deferred: Deferrable[] = [];
+  /** Unary calls whose message is complete, but whose client has not ended the request. */
+  readonly #unended: Startable[] = [];
   #expectedLateFrames = 0;
   #resuming = false;
   #headerBlockBytes = 0;
@@ -150,6 +152,7 @@ export class CallTable implements CallConnection {
       request.receiveFrame(endStream);
       if (head.listBytes > UNCOUNTED_HEADER_BYTES && !request.reserveHeaders()) return;
       if (endStream) this.#endRemote(request);
+      else if (metadataOf(head, 'expect')?.toLowerCase() === '100-continue') this.sender.sendContinue(request);
       return;
     }
     if (method === undefined) {
@@ -176,7 +179,6 @@ export class CallTable implements CallConnection {
     if (call.deadlineMs !== Number.POSITIVE_INFINITY) this.shared.deadlines.add(call, nowMs);
     call.receiveFrame(endStream);
     if (head.listBytes > UNCOUNTED_HEADER_BYTES && !call.reserveHeaders()) return;
-    if (endStream && (head.contentLength ?? 0) !== 0) return this.resetForError(id, ErrorCode.ProtocolError, call);
     if (method.kind !== 'unary') {
       try {
         call.handleRejection(method.open((call as DuplexStream).call));
@@ -237,7 +239,7 @@ export class CallTable implements CallConnection {
     if (rapid) this.#host.countSuspicious('resets', 'maxResets');
   }
 
-  /** Counts a frame of a closed call as suspicious, unless the calls that the server has ended can explain it. */
+  /** Counts a frame without an open call as suspicious, unless the calls that the server has ended can explain it. */
   lateFrame(): void {
     if (this.#expectedLateFrames > 0) this.#expectedLateFrames--;
     else this.#host.countSuspicious('idleFrames', 'maxIdleFrames');
@@ -255,12 +257,16 @@ export class CallTable implements CallConnection {
     this.#host.countSuspicious('resets', 'maxResets');
   }
 
-  /** The client has changed its initial window. @returns false if a window exceeds the maximum of HTTP/2 */
-  growWindows(bytes: number): boolean {
-    for (const call of this.#open.all()) if (!call.window.grow(bytes)) return false;
+  /** The client has changed its initial window. */
+  growWindows(bytes: number): void {
+    for (const call of this.#open.all()) call.window.grow(bytes);
     this.sender.data.resumeAll();
     this.resumeDeferred();
-    return true;
+  }
+
+  /** All bytes that have arrived were processed. */
+  endOfInput(): void {
+    if (this.#unended.length > 0) for (const call of this.#unended.splice(0)) call.start();
   }
 
   /** Reading is paused because the client does not read its responses, so a late message is not its fault. */
@@ -373,6 +379,10 @@ export class CallTable implements CallConnection {
 
   releaseReceived(bytes: number): void {
     if (bytes > 0) this.#received.release(bytes);
+  }
+
+  startAfterInput(call: Startable): void {
+    this.#unended.push(call);
   }
 
   defer(call: Deferrable): boolean {

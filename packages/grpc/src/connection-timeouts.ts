@@ -10,6 +10,7 @@ export type Due =
 /** The timeouts of one server connection. */
 export class ConnectionTimeouts {
   settingsReceived = false;
+  /** Whether the client has acknowledged the server's SETTINGS, or has had the time to. */
   acknowledged = false;
   readonly #limits: GrpcLimits;
   readonly #openedMs: number;
@@ -57,9 +58,7 @@ export class ConnectionTimeouts {
     if (!this.settingsReceived) {
       return ageMs >= limits.handshakeMs ? { kind: 'end', limit: 'handshakeMs', code: ErrorCode.NoError } : undefined;
     }
-    if (!this.acknowledged && ageMs >= limits.settingsAckMs) {
-      return { kind: 'end', limit: 'settingsAckMs', code: ErrorCode.SettingsTimeout };
-    }
+    if (ageMs >= limits.settingsAckMs) this.acknowledged = true;
     if (nowMs - this.#partialSinceMs >= limits.frameMs) {
       return { kind: 'end', limit: 'frameMs', code: ErrorCode.EnhanceYourCalm };
     }

@@ -155,6 +155,7 @@ export class Connection implements FrameHandlerHost {
     this.#nowMs = this.#frames.nowMs = nowMs;
     this.timeouts.seen(nowMs);
     this.#reader.read(chunk);
+    this.calls.endOfInput();
     if (this.#reader.midFrame || this.#frames.midHeaderBlock) this.timeouts.frameIncomplete(nowMs);
   }
 

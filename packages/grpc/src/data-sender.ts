@@ -20,6 +20,12 @@ const MAX_DATA_BYTES = 64 * 1024;
 /** In place of `maxUnsentBytes` while memory is short: what a socket has not accepted counts for each, also if it is shared. */
 const CROWDED_UNSENT_BYTES = 14 * 1024;
 
+/**
+ * Output with copies from batches is written at this length. If the socket is still busy, the rest stays in the batches,
+ * so that clients who do not read share its memory.
+ */
+const MAX_BATCH_COPY_BYTES = 32 * 1024;
+
 /** A stream that sends messages. */
 export interface OutgoingStream extends SendQueue {
   readonly id: number;
@@ -45,7 +51,7 @@ export interface DataSenderOptions<Stream extends OutgoingStream> {
 
 /**
  * Sends the messages of all streams of a connection, as far as flow control and the socket allow. Waiting streams are
- * served round-robin, one frame each.
+ * served round-robin, each with at most the payload of one frame.
  *
  * Invariant: a stream with `queuedBytes > 0` is in `#waiting`.
  */
@@ -117,7 +123,7 @@ export class DataSender<Stream extends OutgoingStream> {
   /** A WINDOW_UPDATE of the connection. @returns false if the window exceeds the maximum of HTTP/2 */
   growWindow(bytes: number): boolean {
     const valid = this.#window.grow(bytes);
-    if (valid) this.resumeAll();
+    this.resumeAll();
     return valid;
   }
 
@@ -254,7 +260,7 @@ export class DataSender<Stream extends OutgoingStream> {
     }
     this.#writer.wake();
     if (remaining > 0) {
-      stream.queuedBytes = remaining;
+      stream.queuedBytes = stream.messageRestBytes = remaining;
       this.#encoder.queueRest(stream, pieces, remaining);
       this.queued.reserve(remaining);
     }
@@ -304,7 +310,7 @@ export class DataSender<Stream extends OutgoingStream> {
     for (let progress = true; progress && !this.#congested; ) {
       progress = false;
       for (const stream of this.#waiting) {
-        if (this.#sendFrame(stream)) progress = true;
+        if (this.#takeTurn(stream)) progress = true;
         if (this.#congested) break;
       }
     }
@@ -313,29 +319,31 @@ export class DataSender<Stream extends OutgoingStream> {
 
   #send(stream: Stream): void {
     this.#waiting.add(stream);
-    while (this.#sendFrame(stream));
+    while (this.#takeTurn(stream));
     stream.onDrain();
   }
 
-  /** Sends one frame, or reports that the queue is empty. @returns whether another frame may follow */
-  #sendFrame(stream: Stream): boolean {
+  /** Sends one frame or several short ones, or reports that the queue is empty. @returns whether more may follow */
+  #takeTurn(stream: Stream): boolean {
     if (stream.queuedBytes === 0) {
       this.#waiting.delete(stream);
       this.#options.onQueueEmpty(stream);
       return false;
     }
-    const bytes = this.#sendableBytes(stream, stream.queuedBytes);
-    if (this.#congested || bytes === 0) return false;
+    const maxBytes = this.#sendableBytes(stream, stream.queuedBytes);
+    if (this.#congested || maxBytes === 0) return false;
     this.#options.beforeData(stream);
     const { output } = this.#writer;
-    const at = output.reserve(FRAME_HEADER_BYTES);
-    output.at = writeFrameHeader(output.block, at, bytes, FrameType.Data, 0, stream.id);
+    const bytes = this.#encoder.writeFrames(stream, stream.id, maxBytes, output);
     stream.window.available -= bytes;
     this.#window.available -= bytes;
     this.queued.release(bytes);
     this.#unmoved?.delete(stream);
-    this.#encoder.moveToOutput(stream, bytes, output);
     this.#writer.wake();
+    if (this.#encoder.hasCopiedBatch && output.bytes > MAX_BATCH_COPY_BYTES) {
+      this.#options.flushNow?.();
+      if (output.bytes > 0) this.#congested = true;
+    }
     this.#checkCongestion();
     return true;
   }

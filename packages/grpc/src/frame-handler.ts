@@ -38,7 +38,12 @@ export interface FrameHandlerHost {
 
 const NO_PAYLOAD: Uint8Array = new Uint8Array(0);
 
-/** Handles the frames that a client sends: checks them by the rules of HTTP/2, and passes them to their calls. */
+/**
+ * Handles the frames that a client sends: checks them, and passes them to their calls.
+ *
+ * A violation of HTTP/2 closes the connection only if it also does with gRPC for Go, because clients of etcd rely on its
+ * tolerance. Frames that are ignored still count for flow control and against floods.
+ */
 export class FrameHandler implements FrameSink {
   /** Time at which the current bytes were received. */
   nowMs: number;
@@ -97,16 +102,13 @@ export class FrameHandler implements FrameSink {
         this.#onHeaderBlock(this.#headerBlocks.headers(flags, streamId, bytes, start, end));
         break;
       case FrameType.Priority:
-        this.#onPriority(streamId, bytes, start, end);
+        this.#onPriority(streamId, end - start);
         break;
       case FrameType.RstStream:
         this.#onRstStream(streamId);
         break;
       case FrameType.Settings:
         this.#onSettings(flags, bytes, start, end);
-        break;
-      case FrameType.PushPromise:
-        this.#host.fail(ErrorCode.ProtocolError, 'PUSH_PROMISE from a client');
         break;
       case FrameType.Ping:
         this.#onPing(flags, bytes, start, end);
@@ -136,7 +138,7 @@ export class FrameHandler implements FrameSink {
   }
 
   #onData(flags: number, id: number, bytes: Buffer, start: number, end: number): void {
-    if (this.#calls.isIdle(id)) return this.#host.fail(ErrorCode.ProtocolError, 'DATA on an idle stream');
+    if (id === 0) return this.#host.fail(ErrorCode.ProtocolError, 'DATA on stream 0');
     const flowBytes = end - start;
     if (!this.#window.take(flowBytes)) return this.#host.fail(ErrorCode.FlowControlError, 'more DATA than allowed');
     if (this.#sender.data.isBehind) this.#narrowUntilMs = this.nowMs + NARROW_MS;
@@ -145,7 +147,7 @@ export class FrameHandler implements FrameSink {
     if (increment > 0) this.#sender.writer.numberFrame(FrameType.WindowUpdate, 0, increment);
 
     const call = this.#calls.get(id);
-    if (call === undefined) return this.#onFrameAfterEnd(id);
+    if (call === undefined) return this.#calls.lateFrame();
     const endStream = (flags & Flag.EndStream) !== 0;
     let from = start;
     let to = end;
@@ -163,7 +165,12 @@ export class FrameHandler implements FrameSink {
     this.#calls.setHeaderBlockBytes(this.#headerBlocks.heldBytes);
     if (block === undefined) return;
     if ('limit' in block) return this.#host.closeForLimit(block.limit, ErrorCode.EnhanceYourCalm);
-    if ('message' in block) return this.#host.fail(block.code, block.message);
+    if ('message' in block) {
+      const { code, message, streamId: id } = block;
+      return id === undefined
+        ? this.#host.fail(code, message)
+        : this.#calls.resetForError(id, code, this.#calls.get(id));
+    }
     try {
       this.#onHeaders(block);
     } catch (error) {
@@ -173,33 +180,30 @@ export class FrameHandler implements FrameSink {
   }
 
   /** Request headers or trailers. Decoded even if they are ignored, because later blocks depend on the HPACK table. */
-  #onHeaders({ streamId: id, endStream, selfDependent, bytes, start, end }: HeaderBlock): void {
+  #onHeaders({ streamId: id, endStream, bytes, start, end }: HeaderBlock): void {
     const calls = this.#calls;
     if (id <= calls.lastId || calls.goAwaySent) {
       this.#headerReader.skip(bytes, start, end);
       const call = calls.get(id);
       if (call !== undefined) calls.trailers(call, endStream);
-      else if (id <= calls.lastId) this.#onFrameAfterEnd(id, true);
+      else if (id <= calls.lastId) this.#onHeadersAfterEnd(id);
       return;
     }
     const head = this.#headerReader.read(bytes, start, end);
     calls.lastId = id;
-    if (selfDependent || head === 'malformed') calls.resetForError(id, ErrorCode.ProtocolError, undefined);
+    if (head === 'malformed') calls.resetForError(id, ErrorCode.ProtocolError, undefined);
     else if (head === 'too large') calls.resetForError(id, ErrorCode.FrameSizeError, undefined);
     else calls.open(id, head, endStream, this.nowMs, this.#timeouts.acknowledged);
   }
 
-  #onPriority(id: number, bytes: Buffer, start: number, end: number): void {
+  #onPriority(id: number, length: number): void {
     if (id === 0) return this.#host.fail(ErrorCode.ProtocolError, 'PRIORITY on stream 0');
-    if (end - start !== 5) return this.#calls.resetForError(id, ErrorCode.FrameSizeError, this.#calls.get(id));
-    if ((readUint32(bytes, start) & 0x7fff_ffff) === id) {
-      return this.#calls.resetForError(id, ErrorCode.ProtocolError, this.#calls.get(id));
-    }
+    if (length !== 5) return this.#calls.resetForError(id, ErrorCode.FrameSizeError, this.#calls.get(id));
     this.#host.countSuspicious('idleFrames', 'maxIdleFrames');
   }
 
   #onRstStream(id: number): void {
-    if (this.#calls.isIdle(id)) return this.#host.fail(ErrorCode.ProtocolError, 'RST_STREAM on an idle stream');
+    if (id === 0) return this.#host.fail(ErrorCode.ProtocolError, 'RST_STREAM on stream 0');
     const call = this.#calls.get(id);
     if (call !== undefined) this.#calls.reset(call, this.nowMs);
     else this.#calls.lateFrame();
@@ -219,9 +223,7 @@ export class FrameHandler implements FrameSink {
     this.#sender.applySettings();
     this.#sender.writer.frame(FrameType.Settings, Flag.Ack, 0, NO_PAYLOAD);
     const increment = settings.initialWindowBytes - windowBytesBefore;
-    if (increment !== 0 && !this.#calls.growWindows(increment)) {
-      this.#host.fail(ErrorCode.FlowControlError, 'a window is too large');
-    }
+    if (increment !== 0) this.#calls.growWindows(increment);
   }
 
   #onPing(flags: number, bytes: Buffer, start: number, end: number): void {
@@ -237,28 +239,26 @@ export class FrameHandler implements FrameSink {
   #onWindowUpdate(id: number, increment: number): void {
     if (id === 0) {
       if (increment === 0) return this.#host.fail(ErrorCode.ProtocolError, 'WINDOW_UPDATE of 0');
-      if (!this.#sender.data.growWindow(increment)) {
-        this.#host.fail(ErrorCode.FlowControlError, 'the window is too large');
-      }
+      this.#sender.data.growWindow(increment);
       return this.#calls.resumeDeferred();
     }
-    if (this.#calls.isIdle(id)) return this.#host.fail(ErrorCode.ProtocolError, 'WINDOW_UPDATE on an idle stream');
+    if (this.#calls.isIdle(id)) return void this.#host.countSuspicious('idleFrames', 'maxIdleFrames');
     const call = this.#calls.get(id);
     if (call === undefined) return;
     if (increment === 0) return this.#calls.resetForError(id, ErrorCode.ProtocolError, call);
-    if (!call.window.grow(increment)) return this.#calls.resetForError(id, ErrorCode.FlowControlError, call);
+    call.window.grow(increment);
     this.#sender.data.resume(call);
     this.#calls.resumeDeferred();
   }
 
-  #onFrameAfterEnd(id: number, headers = false): void {
+  #onHeadersAfterEnd(id: number): void {
     const ending = this.#calls.endingOf(id);
     if (ending === 'ended') {
-      return this.#host.fail(ErrorCode.StreamClosed, 'a frame after the last one of its stream');
+      return this.#host.fail(ErrorCode.StreamClosed, 'HEADERS after the last frame of its stream');
     }
     // If the stream is too old to be remembered, HEADERS may be trailers sent before our reset arrived, or an id out of
     // order.
-    if (headers && ending === undefined) return this.#host.fail(ErrorCode.ProtocolError, 'stream ids must increase');
+    if (ending === undefined) return this.#host.fail(ErrorCode.ProtocolError, 'stream ids must increase');
     this.#calls.lateFrame();
   }
 }

@@ -1,4 +1,3 @@
-import { readUint32 } from '@kontiki/std';
 import { ErrorCode, Flag } from './frame.js';
 import type { ProtocolViolation } from './frame-rules.js';
 import type { GrpcLimits } from './limits.js';
@@ -7,15 +6,13 @@ import type { GrpcLimits } from './limits.js';
 export interface HeaderBlock {
   readonly streamId: number;
   readonly endStream: boolean;
-  /** The stream depends on itself, which is a stream error. */
-  readonly selfDependent: boolean;
   readonly bytes: Buffer;
   readonly start: number;
   readonly end: number;
 }
 
-/** Ends the connection: a violation of HTTP/2, or an exceeded limit. */
-export type HeaderBlockError = ProtocolViolation | { readonly limit: BlockLimit };
+/** A violation of HTTP/2, or an exceeded limit. With `streamId`, resetting that stream can replace closing the connection. */
+export type HeaderBlockError = (ProtocolViolation & { readonly streamId?: number }) | { readonly limit: BlockLimit };
 type BlockLimit = 'maxHeaderBlockBytes' | 'maxContinuations';
 
 const PRIORITY_BYTES = 5;
@@ -26,7 +23,6 @@ export class HeaderBlockAssembler {
   /** Of the incomplete block; 0 if there is none. */
   #streamId = 0;
   #endStream = false;
-  #selfDependent = false;
   #fragments: Buffer[] = [];
   #bytes = 0;
 
@@ -58,14 +54,12 @@ export class HeaderBlockAssembler {
     const from = start + (padded ? 1 : 0) + (prioritised ? PRIORITY_BYTES : 0);
     if (from > end) return { code: ErrorCode.FrameSizeError, message: 'HEADERS is too short' };
     const to = padded ? end - bytes[start]! : end;
-    if (to < from) return { code: ErrorCode.ProtocolError, message: 'more padding than there is payload' };
-    const selfDependent = prioritised && (readUint32(bytes, from - PRIORITY_BYTES) & 0x7fff_ffff) === id;
+    if (to < from)
+      return { code: ErrorCode.ProtocolError, message: 'more padding than there is payload', streamId: id };
     const last = (flags & Flag.EndStream) !== 0;
-    if ((flags & Flag.EndHeaders) !== 0)
-      return { streamId: id, endStream: last, selfDependent, bytes, start: from, end: to };
+    if ((flags & Flag.EndHeaders) !== 0) return { streamId: id, endStream: last, bytes, start: from, end: to };
     this.#streamId = id;
     this.#endStream = last;
-    this.#selfDependent = selfDependent;
     this.#fragments = [Buffer.from(bytes.subarray(from, to))];
     this.#bytes = to - from;
     return undefined;
@@ -85,7 +79,6 @@ export class HeaderBlockAssembler {
     return {
       streamId,
       endStream: this.#endStream,
-      selfDependent: this.#selfDependent,
       bytes: whole,
       start: 0,
       end: whole.length,

@@ -80,7 +80,7 @@ export interface GrpcLimits {
 
   /** From accepting the socket to the client's first SETTINGS frame. */
   readonly handshakeMs: number;
-  /** From sending SETTINGS to the client's acknowledgement. */
+  /** After this time, a client must keep to the server's SETTINGS even if it has not acknowledged them. */
   readonly settingsAckMs: number;
   /** From the beginning to the end of a frame or header block. */
   readonly frameMs: number;

@@ -15,6 +15,12 @@ export class PeerSettings {
   maxConcurrentStreams: number = Number.POSITIVE_INFINITY;
   initialWindowBytes: number = DEFAULT_WINDOW_BYTES;
   maxFrameBytes: number = DEFAULT_MAX_FRAME_BYTES;
+  readonly #skipsUnusable: boolean;
+
+  /** @param options  `skipsUnusable`: whether an invalid ENABLE_PUSH or MAX_FRAME_SIZE is ignored instead of an error */
+  constructor({ skipsUnusable = false }: { readonly skipsUnusable?: boolean } = {}) {
+    this.#skipsUnusable = skipsUnusable;
+  }
 
   /** @returns the error code of an invalid SETTINGS payload */
   apply(bytes: Uint8Array, start: number, end: number): ErrorCode | undefined {
@@ -26,7 +32,7 @@ export class PeerSettings {
           this.headerTableBytes = value;
           break;
         case Setting.EnablePush:
-          if (value > 1) return ErrorCode.ProtocolError;
+          if (value > 1 && !this.#skipsUnusable) return ErrorCode.ProtocolError;
           break;
         case Setting.MaxConcurrentStreams:
           this.maxConcurrentStreams = value;
@@ -36,8 +42,8 @@ export class PeerSettings {
           this.initialWindowBytes = value;
           break;
         case Setting.MaxFrameSize:
-          if (value < DEFAULT_MAX_FRAME_BYTES || value > LARGEST_MAX_FRAME_BYTES) return ErrorCode.ProtocolError;
-          this.maxFrameBytes = value;
+          if (value >= DEFAULT_MAX_FRAME_BYTES && value <= LARGEST_MAX_FRAME_BYTES) this.maxFrameBytes = value;
+          else if (!this.#skipsUnusable) return ErrorCode.ProtocolError;
           break;
         // Other settings are advisory or unknown.
       }

@@ -1,6 +1,6 @@
 const REMEMBERED = 128;
 
-/** How the last 128 calls of a connection ended. Late frames are normal after a reset, and an error otherwise. */
+/** How the last 128 calls of a connection ended. Late trailers are normal after a reset by the server, and an error otherwise. */
 export class RecentStreams {
   /** Ring buffer. Ids of streams that were reset are negative. */
   readonly #ids: Int32Array = new Int32Array(REMEMBERED);

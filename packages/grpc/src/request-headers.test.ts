@@ -78,11 +78,18 @@ it.each(['a.B/C', '/a.B/C?x=1', '/a.B/c', '//a.B/C', '/a.B/C/', '*'])('the path 
 
 it('returns the timeout and the compression of messages', () => {
   expect(read()).toMatchObject({ timeoutMs: Number.POSITIVE_INFINITY, encoding: '', contentLength: undefined });
-  expect(read({ 'grpc-timeout': '20m', 'grpc-encoding': 'gzip', 'content-length': '7' })).toMatchObject({
+  expect(read({ 'grpc-timeout': '20m', 'grpc-encoding': 'gzip' })).toMatchObject({
     timeoutMs: 20,
     encoding: 'gzip',
-    contentLength: 7,
   });
+});
+
+it.each([
+  ['application/grpc', ''],
+  ['application/grpc+Proto', 'proto'],
+  [`application/grpc+${'x'.repeat(4000)}`, ''],
+])('returns the subtype that the response repeats: %#', (contentType, subtype) => {
+  expect(read({ 'content-type': contentType }).contentSubtype).toBe(subtype);
 });
 
 it('metadata: the first value, binary ones decoded, nothing inherited', () => {

@@ -22,13 +22,15 @@ export interface RequestHead {
   readonly timeoutMs: number;
   /** Compression of messages with the compressed flag; '' if not specified. */
   readonly encoding: string;
+  /** `proto` of `application/grpc+proto`, which the response repeats; '' if there is none, or an unusual one. */
+  readonly contentSubtype: string;
+  /** `undefined` for gRPC, whose messages have their own lengths. */
   readonly contentLength: number | undefined;
   readonly rejection: RejectedRequest | undefined;
 }
 
-/** Fields of HTTP/1 connections, which HTTP/2 forbids. @see RFC 9113 §8.2.2 */
+/** Fields of HTTP/1 connections, which HTTP/2 forbids, as it does `connection`. @see RFC 9113 §8.2.2 */
 const CONNECTION_FIELDS: ReadonlySet<string> = new Set([
-  'connection',
   'proxy-connection',
   'keep-alive',
   'transfer-encoding',
@@ -38,12 +40,16 @@ const CONNECTION_FIELDS: ReadonlySet<string> = new Set([
 const MIN_TIMEOUT_MS = 0.01;
 /** Supported compressions; '' if not specified. */
 const ENCODINGS: ReadonlySet<string> = new Set(['', 'identity', 'gzip']);
+const CONTENT_SUBTYPE = /^application\/grpc\+([\w.-]{1,32})$/;
 const PSEUDO: ReadonlySet<string> = new Set([':method', ':path', ':scheme', ':authority']);
 const NAME = /^:?[!#$%&'*+\-.^_`|~0-9a-z]+$/;
 // biome-ignore lint/suspicious/noControlCharactersInRegex: these characters are forbidden in values
 const BAD_VALUE = /[\x00\r\n]/;
 
-/** @returns `undefined` if malformed by RFC 9113 §8.1.1 */
+/**
+ * gRPC requests are checked only as strictly as by gRPC for Go, so that every client of etcd is served.
+ * @returns `undefined` if malformed by RFC 9113 §8.1.1
+ */
 export function parseRequestHeaders(
   fields: readonly Field[],
   methods: ReadonlyMap<string, Method>,
@@ -56,6 +62,7 @@ export function parseRequestHeaders(
   let encoding = '';
   let contentLength: number | undefined;
   let listBytes = 0;
+  let isValidHttp = true;
   for (const { name, value } of fields) {
     listBytes += name.length + value.length + ENTRY_OVERHEAD_BYTES;
     if (!NAME.test(name) || BAD_VALUE.test(value)) return undefined;
@@ -65,12 +72,12 @@ export function parseRequestHeaders(
       continue;
     }
     regular = true;
-    if (CONNECTION_FIELDS.has(name)) return undefined;
-    if (name === 'te' && value !== 'trailers') return undefined;
+    if (name === 'connection') return undefined;
+    if (CONNECTION_FIELDS.has(name) || (name === 'te' && value !== 'trailers')) isValidHttp = false;
     if (name === 'content-type') contentType ??= value;
     else if (name === 'grpc-encoding') encoding ||= value;
     else if (name === 'content-length') {
-      if (!/^\d{1,15}$/.test(value) || (contentLength ?? Number(value)) !== Number(value)) return undefined;
+      if (!/^\d{1,15}$/.test(value) || (contentLength ?? Number(value)) !== Number(value)) isValidHttp = false;
       contentLength = Number(value);
     } else if (name === 'grpc-timeout') {
       const parsed = parseTimeout(value);
@@ -83,10 +90,10 @@ export function parseRequestHeaders(
       rejection ??= reject(400, StatusCode.Internal, `${what}: ${why}`);
     }
   }
-  const path = pseudo.get(':path');
-  const httpMethod = pseudo.get(':method');
-  if (!path || !httpMethod || !pseudo.get(':scheme')) return undefined;
+  const path = pseudo.get(':path') ?? '';
+  const httpMethod = pseudo.get(':method') ?? '';
   const grpc = isGrpcContentType(contentType);
+  if (!grpc && !(isValidHttp && path && httpMethod && pseudo.get(':scheme'))) return undefined;
   if (!grpc) {
     const text = `invalid gRPC request content-type ${JSON.stringify(contentType ?? '')}`;
     rejection = reject(415, StatusCode.InvalidArgument, text);
@@ -95,23 +102,22 @@ export function parseRequestHeaders(
     rejection = reject(405, StatusCode.Internal, text);
   } else if (timeoutMs < MIN_TIMEOUT_MS)
     rejection ??= reject(200, StatusCode.DeadlineExceeded, 'context deadline exceeded');
-  const method = rejection === undefined ? methods.get(path) : undefined;
-  if (method !== undefined && !ENCODINGS.has(encoding)) {
+  if (rejection === undefined && !ENCODINGS.has(encoding) && methods.has(path)) {
     const details = `grpc: Decompressor is not installed for grpc-encoding ${JSON.stringify(encoding)}`;
     rejection = reject(200, StatusCode.Unimplemented, details);
-    return {
-      path,
-      isGrpc: grpc,
-      method: undefined,
-      fields,
-      listBytes,
-      timeoutMs,
-      encoding,
-      contentLength,
-      rejection: rejection,
-    };
   }
-  return { path, isGrpc: grpc, method, fields, listBytes, timeoutMs, encoding, contentLength, rejection: rejection };
+  return {
+    path,
+    isGrpc: grpc,
+    method: rejection === undefined ? methods.get(path) : undefined,
+    fields,
+    listBytes,
+    timeoutMs,
+    encoding,
+    contentSubtype: CONTENT_SUBTYPE.exec(contentType ?? '')?.[1]?.toLowerCase() ?? '',
+    contentLength: grpc ? undefined : contentLength,
+    rejection,
+  };
 }
 
 /** @see CallInfo.metadata */

@@ -3,7 +3,7 @@ import { DataSender } from './data-sender.js';
 import { DEFAULT_MAX_FRAME_BYTES, ErrorCode, Flag, FRAME_HEADER_BYTES, FrameType, writeFrameHeader } from './frame.js';
 import { FrameWriter } from './frame-writer.js';
 import type { Budget } from './guards.js';
-import { MAX_FIXED_BLOCK_BYTES, ResponseEncoder } from './hpack/encoder.js';
+import { contentTypeOf, MAX_FIXED_BLOCK_BYTES, ResponseEncoder } from './hpack/encoder.js';
 import type { Field } from './hpack/static-table.js';
 import type { GrpcLimits } from './limits.js';
 import { PREFIX_BYTES, writeMessageHead } from './message.js';
@@ -45,7 +45,7 @@ export class ResponseSender {
   readonly writer: FrameWriter;
   readonly data: DataSender<ServerStream>;
   readonly sources: SourceSender;
-  readonly settings: PeerSettings = new PeerSettings();
+  readonly settings: PeerSettings = new PeerSettings({ skipsUnusable: true });
   readonly #options: ResponseSenderOptions;
   readonly #encoder = new ResponseEncoder();
 
@@ -148,11 +148,16 @@ export class ResponseSender {
     this.sendBody(call, body);
   }
 
+  /** Asks for the body of a request without gRPC. @see RFC 9110 §10.1.1 */
+  sendContinue(call: ServerStream): void {
+    this.#writeFields(call.id, [{ name: ':status', value: '100' }], false);
+  }
+
   /** Sends body bytes of a call that has nothing queued. */
   sendBody(call: ServerStream, bytes: Uint8Array): void {
     if (bytes.length > 0) {
       call.queue = [bytes];
-      call.queuedBytes = bytes.length;
+      call.queuedBytes = call.messageRestBytes = bytes.length;
     }
     this.data.sendQueued(call);
   }
@@ -175,7 +180,7 @@ export class ResponseSender {
     const { output } = this.writer;
     const start = output.reserve(RESPONSE_OVERHEAD_BYTES + length);
     const { block } = output;
-    const end = this.#encoder.encodeHeaders(block, start + FRAME_HEADER_BYTES);
+    const end = this.#encoder.encodeHeaders(block, start + FRAME_HEADER_BYTES, call.head.contentSubtype);
     writeFrameHeader(block, start, end - start - FRAME_HEADER_BYTES, FrameType.Headers, Flag.EndHeaders, call.id);
     // Final even if encoding the message fails: the peer's HPACK table depends on these headers.
     output.at = end;
@@ -201,7 +206,7 @@ export class ResponseSender {
     const { output } = this.writer;
     const at = output.reserve(FRAME_HEADER_BYTES + MAX_FIXED_BLOCK_BYTES);
     const { block } = output;
-    const end = this.#encoder.encodeHeaders(block, at + FRAME_HEADER_BYTES);
+    const end = this.#encoder.encodeHeaders(block, at + FRAME_HEADER_BYTES, call.head.contentSubtype);
     writeFrameHeader(block, at, end - at - FRAME_HEADER_BYTES, FrameType.Headers, Flag.EndHeaders, call.id);
     output.at = end;
     call.headersSent = true;
@@ -221,14 +226,9 @@ export class ResponseSender {
       this.#writeFields(call.id, [
         ...(call.headersSent
           ? []
-          : [
-              { name: ':status', value: String(httpStatus) },
-              { name: 'content-type', value: 'application/grpc' },
-            ]),
+          : [{ name: ':status', value: String(httpStatus) }, contentTypeOf(call.head.contentSubtype)]),
         { name: 'grpc-status', value: String(status.code) },
-        ...(status.details === ''
-          ? []
-          : [{ name: 'grpc-message', value: encodeMessage(status.details.slice(0, MAX_STATUS_CHARS)) }]),
+        { name: 'grpc-message', value: encodeMessage(status.details.slice(0, MAX_STATUS_CHARS)) },
         ...Object.entries(status.trailers ?? {}).map(([name, value]) => ({ name, value })),
       ]);
     }

@@ -1,4 +1,6 @@
 import { synchronous } from '@kontiki/std';
+import { prefixedLength, writeBatchFrames } from './batch-frames.js';
+import { FRAME_HEADER_BYTES, FrameType, writeFrameHeader } from './frame.js';
 import { PREFIX_BYTES, writePrefix } from './message.js';
 import type { MessagePieces, OutgoingMessage } from './method.js';
 import type { BlockPool, Output } from './output.js';
@@ -13,9 +15,11 @@ const MAX_ENCODED_AHEAD_BYTES = 1024 * 1024;
 
 /** The messages of one stream that wait for a window or for the socket. */
 export interface SendQueue {
-  /** Encoded messages with their prefixes; the first part is sent up to `queueOffset`. */
+  /** Encoded messages with their prefixes. A prefix is within one part. The first part is sent up to `queueOffset`. */
   queue: Uint8Array[] | undefined;
   queueOffset: number;
+  /** What remains to be sent of the message that has begun; 0 if the queue begins with a prefix. */
+  messageRestBytes: number;
   /** Bytes still to send, `unencoded` included. */
   queuedBytes: number;
   /** End of the last message, which is encoded shortly before it is sent. */
@@ -34,6 +38,8 @@ export function queueMessage(stream: SendQueue, parts: readonly Uint8Array[], le
 
 /** Encodes queued messages into pool blocks, and moves them to the output of the connection. */
 export class QueueEncoder {
+  /** Whether the last call of {@link writeFrames} copied messages out of a long batch, which streams may share. */
+  hasCopiedBatch = false;
   readonly #pool: BlockPool;
   /** The pool block of each encoded part. Not returned if a stream ends early: the socket may still read it. */
   readonly #blocksInUse = new WeakMap<Uint8Array, Buffer>();
@@ -64,21 +70,46 @@ export class QueueEncoder {
     if (bytes <= MAX_ENCODED_AHEAD_BYTES) this.#encodeNext(stream, bytes);
   }
 
-  /** Moves the first `bytes` of the queue to the output. */
-  moveToOutput(stream: SendQueue, bytes: number, output: Output): void {
+  /**
+   * Moves the beginning of the queue to the output, in DATA frames. No frame has bytes of two messages: gRPC for Go sends
+   * none, and some clients take only one message from each frame.
+   *
+   * @param maxBytes  of all payloads together; at least 1, and at most what is queued and what fits one frame
+   * @returns the bytes that were moved, at least 1
+   */
+  writeFrames(stream: SendQueue, streamId: number, maxBytes: number, output: Output): number {
     const { unencoded } = stream;
-    if (unencoded !== undefined && stream.queuedBytes - unencoded.bytes < bytes) {
+    if (unencoded !== undefined && stream.queuedBytes - unencoded.bytes < maxBytes) {
       this.#encodeNext(stream, Math.min(unencoded.bytes, CHUNK_BYTES));
     }
-    stream.queuedBytes -= bytes;
+    this.hasCopiedBatch = false;
     const queue = stream.queue!;
     let sentParts = 0;
-    for (let remaining = bytes; remaining > 0; ) {
+    let room = maxBytes;
+    let frameRestBytes = 0;
+    while (room > 0) {
       const part = queue[sentParts]!;
       const start = stream.queueOffset;
-      const end = start + Math.min(remaining, part.length - start);
-      append(output, part, start, end);
-      remaining -= end - start;
+      let end = start;
+      if (frameRestBytes === 0 && stream.messageRestBytes === 0) {
+        end = writeBatchFrames(output, streamId, part, start, Math.min(part.length, start + room), MAX_COPIED_BYTES);
+        if (end > start && part.length > MAX_COPIED_BYTES) this.hasCopiedBatch = true;
+      }
+      if (end === start) {
+        if (frameRestBytes === 0) {
+          const messageBytes = stream.messageRestBytes || prefixedLength(part, start);
+          // The next turn may have room for all of it.
+          if (messageBytes > room && room < maxBytes) break;
+          frameRestBytes = Math.min(messageBytes, room);
+          stream.messageRestBytes = messageBytes - frameRestBytes;
+          const at = output.reserve(FRAME_HEADER_BYTES);
+          output.at = writeFrameHeader(output.block, at, frameRestBytes, FrameType.Data, 0, streamId);
+        }
+        end = Math.min(start + frameRestBytes, part.length);
+        append(output, part, start, end);
+        frameRestBytes -= end - start;
+      }
+      room -= end - start;
       stream.queueOffset = end;
       if (end === part.length) {
         const block = this.#blocksInUse.get(part);
@@ -89,6 +120,8 @@ export class QueueEncoder {
     }
     if (sentParts === queue.length) stream.queue = undefined;
     else if (sentParts > 0) queue.splice(0, sentParts);
+    stream.queuedBytes -= maxBytes - room;
+    return maxBytes - room;
   }
 
   #encodeNext(stream: SendQueue, bytes: number): void {

@@ -20,6 +20,12 @@ export interface Deferrable {
   handle(): void;
 }
 
+/** A unary call whose message is complete. */
+export interface Startable {
+  /** Has no effect if the call has started or ended. */
+  start(): void;
+}
+
 /** The connection of a server call. */
 export interface CallConnection {
   readonly peer: string;
@@ -52,6 +58,8 @@ export interface CallConnection {
   /** Counts received bytes that are kept in memory. @returns false if the limit was reached before */
   reserveReceived(bytes: number): boolean;
   releaseReceived(bytes: number): void;
+  /** Starts the call when the bytes that arrived with its message are processed. They usually end its request. */
+  startAfterInput(call: Startable): void;
   /** Postpones the handler if too much output is queued. @returns whether it did */
   defer(call: Deferrable): boolean;
   /** A handler has thrown, which is a bug of the server. */
@@ -93,6 +101,7 @@ export abstract class ServerStream implements CallInfo, OutgoingStream, Expiring
 
   queue: Uint8Array[] | undefined = undefined;
   queueOffset = 0;
+  messageRestBytes = 0;
   queuedBytes = 0;
   unencoded: OutgoingStream['unencoded'] = undefined;
 

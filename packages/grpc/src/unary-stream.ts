@@ -6,12 +6,16 @@ import { StatusCode } from './status.js';
 
 const EMPTY: Uint8Array = new Uint8Array(0);
 
-/** A call with one request and one response. Its handler runs when the client has ended the complete request. */
+/**
+ * A call with one request and one response. As with gRPC for Go, its handler runs when the first message is complete,
+ * even if the client never ends the request, and further bytes are ignored.
+ */
 export class UnaryStream extends ServerStream implements UnaryCall {
   message: Uint8Array = EMPTY;
   /** Part of the open calls that are limited for all connections. */
   isCounted = false;
   #received = false;
+  #isStarted = false;
   readonly #method: Method & { readonly kind: 'unary' };
 
   constructor(
@@ -50,36 +54,34 @@ export class UnaryStream extends ServerStream implements UnaryCall {
   }
 
   data(bytes: Buffer, start: number, end: number): void {
+    if (this.#received) return;
     const { messages } = this.connection;
-    if (!this.#received && this.reader === undefined && isWholeMessage(bytes, start, end, messages.maxReceiveBytes)) {
-      const whole = new Uint8Array(bytes.buffer, bytes.byteOffset + start + PREFIX_BYTES, end - start - PREFIX_BYTES);
-      this.#setMessage(this.endStreamReceived ? whole : compact(whole));
-    } else if (start < end) {
-      this.reader ??= new MessageReader(this.head.encoding, messages);
-      this.reader.push(bytes, start, end);
-      for (let next = this.reader.next(); next !== undefined; next = this.reader?.next()) {
-        if (!(next instanceof Uint8Array)) return this.connection.abort(this, next);
-        if (this.#received) {
-          const details = 'grpc: received a second message of a unary call';
-          return this.connection.abort(this, { code: StatusCode.Internal, details });
-        }
-        this.#setMessage(this.endStreamReceived ? next : compact(next));
-      }
-      const held = (this.#received ? this.message.length : 0) + (this.reader?.heldBytes ?? 0);
-      if (!this.endStreamReceived && !this.setHeldBytes(held)) return;
+    if (this.reader === undefined && isWholeMessage(bytes, start, end, messages.maxReceiveBytes)) {
+      return this.#setMessage(
+        new Uint8Array(bytes.buffer, bytes.byteOffset + start + PREFIX_BYTES, end - start - PREFIX_BYTES),
+      );
+    }
+    if (start < end) {
+      const reader = (this.reader ??= new MessageReader(this.head.encoding, messages));
+      reader.push(bytes, start, end);
+      const next = reader.next();
+      if (next !== undefined && !(next instanceof Uint8Array)) return this.connection.abort(this, next);
+      if (!this.endStreamReceived && !this.setHeldBytes(next?.length ?? reader.heldBytes)) return;
+      if (next !== undefined) return this.#setMessage(next);
     }
     // The length of a message is limited, so the client may continue.
     this.releaseWindowFor(this.reader?.announcedBytes ?? 0);
   }
 
   end(): void {
-    if (this.reader?.midMessage === true) {
-      return this.connection.abort(this, { code: StatusCode.Unknown, details: 'unexpected EOF' });
-    }
-    if (!this.#received) {
-      return this.connection.abort(this, { code: StatusCode.Unknown, details: 'EOF' });
-    }
-    this.reader = undefined;
+    if (this.#received) return this.start();
+    const details = this.reader?.midMessage === true ? 'unexpected EOF' : 'EOF';
+    this.connection.abort(this, { code: StatusCode.Unknown, details });
+  }
+
+  start(): void {
+    if (this.#isStarted || !this.canRespond) return;
+    this.#isStarted = true;
     this.messageSinceMs = Number.POSITIVE_INFINITY;
     if (!this.connection.defer(this)) return this.handle();
     this.message = compact(this.message);
@@ -99,5 +101,7 @@ export class UnaryStream extends ServerStream implements UnaryCall {
   #setMessage(message: Uint8Array): void {
     this.#received = true;
     this.message = message;
+    this.reader = undefined;
+    if (!this.endStreamReceived) this.connection.startAfterInput(this);
   }
 }

@@ -6,6 +6,7 @@ import {
   block,
   call,
   data,
+  type Fields,
   frame,
   headers,
   hugeHeaders,
@@ -139,6 +140,57 @@ describe('is accepted', () => {
   });
 });
 
+describe('is tolerated, as by gRPC for Go', () => {
+  const MAX_WINDOW = 2 ** 31 - 1;
+  const reset = frame(FrameType.RstStream, 0, 1, uint32(8));
+  it.each<[section: string, bytes: Buffer[]]>([
+    ['5.1 idle: DATA', [data(1, message('x'))]],
+    ['5.1 idle: RST_STREAM', [reset]],
+    ['5.1 idle: WINDOW_UPDATE', [windowUpdate(1, 1)]],
+    ['5.1 closed: DATA', [call(1, ECHO), data(1, message('x'))]],
+    ['5.1 closed by its own RST_STREAM: DATA', [begin(1), reset, data(1, message('x'))]],
+    ['5.3.1 a stream that depends on itself', [begin(1, HOLD), frame(FrameType.Priority, 0, 1, priority(1))]],
+    ['6.5.2 ENABLE_PUSH 2', [settings([Setting.EnablePush, 2])]],
+    ['6.5.2 MAX_FRAME_SIZE 0', [settings([Setting.MaxFrameSize, 0])]],
+    ['6.5.2 MAX_FRAME_SIZE 2^24', [settings([Setting.MaxFrameSize, 2 ** 24])]],
+    ['6.6 PUSH_PROMISE', [begin(1), frame(FrameType.PushPromise, Flag.EndHeaders, 1, Buffer.alloc(4))]],
+    ['6.9.1 a window of the connection beyond 2^31 - 1', [windowUpdate(0, MAX_WINDOW)]],
+    ['6.9.1 a window of a stream beyond 2^31 - 1', [begin(1, HOLD), windowUpdate(1, MAX_WINDOW)]],
+    [
+      '6.9.2 a setting that takes a window beyond 2^31 - 1',
+      [begin(1, HOLD), windowUpdate(1, MAX_WINDOW - 65_535), settings([Setting.InitialWindowSize, 65_536])],
+    ],
+  ])('%s', (_section, bytes) => {
+    const client = peer();
+    expect(lines(client.send(...bytes)).filter((line) => /^(RstStream|GoAway)/.test(line))).toEqual([]);
+    expect(lines(client.send(call(3, ECHO)))).toEqual(['Headers 3', 'Data 3', 'Headers 3 end']);
+  });
+
+  it('6.9 ignored DATA is given back to the window of the connection', () => {
+    const client = peer({ connectionWindowBytes: 65_536 });
+    const ignored = data(1, Buffer.alloc(16_384), 0);
+    expect(lines(client.send(begin(1), reset, ignored, ignored))).toEqual(['WindowUpdate 0 32768']);
+  });
+});
+
+describe.each([
+  ['is served in a gRPC request', 'application/grpc', 'Data 1'],
+  ['resets another request', 'application/json', `RstStream 1 ${E.ProtocolError}`],
+])('%s', (_title, contentType, line) => {
+  const usual: Fields = [...request(ECHO).slice(0, 3), ['content-type', contentType]];
+  it.each<[section: string, fields: Fields]>([
+    ['8.1.1 content-length more than DATA', [...usual, ['content-length', '9']]],
+    ['8.1.1 content-length less than DATA', [...usual, ['content-length', '5']]],
+    ['8.1.1 two content-lengths', [...usual, ['content-length', '7'], ['content-length', '6']]],
+    ['8.2.2 transfer-encoding', [...usual, ['transfer-encoding', 'chunked']]],
+    ['8.2.2 te other than trailers', [...usual, ['te', 'gzip']]],
+    ['8.3.1 no :scheme', usual.filter(([name]) => name !== ':scheme')],
+  ])('%s', (_section, fields) => {
+    const client = new Peer({ [ECHO]: unary((each) => each.respond()) }, {}, true, () => new Promise(() => {}));
+    expect(lines(client.send(headers(1, fields), data(1, message('x'))))).toContain(line);
+  });
+});
+
 describe('ends the connection', () => {
   it.each<[section: string, code: number, bytes: Buffer[]]>([
     ['4.2 a frame longer than allowed', E.FrameSizeError, [frame(0, 0, 1, Buffer.alloc(16_385))]],
@@ -158,17 +210,8 @@ describe('ends the connection', () => {
       E.ProtocolError,
       [frame(HEADERS, 0, 1, ONE), frame(CONTINUATION, 0, 3, TWO)],
     ],
-    ['5.1 idle: DATA', E.ProtocolError, [data(1, message('x'))]],
-    ['5.1 idle: RST_STREAM', E.ProtocolError, [frame(FrameType.RstStream, 0, 1, uint32(8))]],
-    ['5.1 idle: WINDOW_UPDATE', E.ProtocolError, [windowUpdate(1, 1)]],
     ['5.1 idle: CONTINUATION', E.ProtocolError, [frame(CONTINUATION, Flag.EndHeaders, 1, ONE)]],
-    ['5.1 closed: DATA', E.StreamClosed, [call(1, ECHO), data(1, message('x'))]],
     ['5.1 closed: HEADERS', E.StreamClosed, [call(1, ECHO), begin(1)]],
-    [
-      '5.1 closed by its own RST_STREAM: DATA',
-      E.StreamClosed,
-      [begin(1), frame(FrameType.RstStream, 0, 1, uint32(8)), data(1, message('x'))],
-    ],
     [
       '5.1 closed by its own RST_STREAM: HEADERS',
       E.StreamClosed,
@@ -180,11 +223,6 @@ describe('ends the connection', () => {
     ['6.1 DATA on stream 0', E.ProtocolError, [data(0, message('x'))]],
     ['6.1 more padding than payload', E.ProtocolError, [begin(1), frame(0, Flag.Padded, 1, Buffer.from([5, 1, 2]))]],
     ['6.1 padded, and no payload at all', E.ProtocolError, [begin(1), frame(0, Flag.Padded, 1)]],
-    [
-      '6.2 HEADERS with more padding than payload',
-      E.ProtocolError,
-      [frame(HEADERS, END | Flag.Padded, 1, Buffer.from([9, 0x82]))],
-    ],
     [
       '6.2 HEADERS too short for its priority',
       E.FrameSizeError,
@@ -204,15 +242,7 @@ describe('ends the connection', () => {
       E.FrameSizeError,
       [frame(FrameType.Settings, Flag.Ack, 0, Buffer.alloc(6))],
     ],
-    ['6.5.2 ENABLE_PUSH 2', E.ProtocolError, [settings([Setting.EnablePush, 2])]],
     ['6.5.2 INITIAL_WINDOW_SIZE 2^31', E.FlowControlError, [settings([Setting.InitialWindowSize, 2 ** 31])]],
-    ['6.5.2 MAX_FRAME_SIZE 2^14 - 1', E.ProtocolError, [settings([Setting.MaxFrameSize, 16_383])]],
-    ['6.5.2 MAX_FRAME_SIZE 2^24', E.ProtocolError, [settings([Setting.MaxFrameSize, 2 ** 24])]],
-    [
-      '6.6 PUSH_PROMISE',
-      E.ProtocolError,
-      [begin(1), frame(FrameType.PushPromise, Flag.EndHeaders, 1, Buffer.alloc(4))],
-    ],
     ['6.7 PING on a stream', E.ProtocolError, [frame(FrameType.Ping, 0, 1, Buffer.alloc(8))]],
     ['6.7 PING of an invalid length', E.FrameSizeError, [frame(FrameType.Ping, 0, 0, Buffer.alloc(7))]],
     ['6.8 GOAWAY on a stream', E.ProtocolError, [frame(FrameType.GoAway, 0, 1, Buffer.alloc(8))]],
@@ -221,12 +251,6 @@ describe('ends the connection', () => {
       '6.9 WINDOW_UPDATE of an invalid length',
       E.FrameSizeError,
       [frame(FrameType.WindowUpdate, 0, 0, Buffer.alloc(3))],
-    ],
-    ['6.9.1 a window of the connection beyond 2^31 - 1', E.FlowControlError, [windowUpdate(0, 2 ** 31 - 1)]],
-    [
-      '6.9.2 a setting that takes a window beyond 2^31 - 1',
-      E.FlowControlError,
-      [begin(1, HOLD), windowUpdate(1, 2 ** 31 - 1 - 65_535), settings([Setting.InitialWindowSize, 65_536])],
     ],
     [
       '6.10 CONTINUATION after the end of a block',
@@ -267,7 +291,6 @@ describe('ends the connection', () => {
 });
 
 describe('resets the stream', () => {
-  const without = (name: string) => request(ECHO).filter(([each]) => each !== name);
   const bad = (fields: Parameters<typeof headers>[1]): Buffer[] => [headers(1, fields, END)];
   it.each<[section: string, code: number, bytes: Buffer[]]>([
     ['5.1 half-closed: DATA', E.StreamClosed, [begin(1, HOLD), data(1, message('x')), data(1, message('x'))]],
@@ -277,70 +300,31 @@ describe('resets the stream', () => {
       [begin(1, HOLD), data(1, message('x')), headers(1, [['a', 'b']], END)],
     ],
     [
-      '5.3.1 a stream that depends on itself, by HEADERS',
-      E.ProtocolError,
-      [frame(HEADERS, END | Flag.Priority, 1, Buffer.concat([priority(1), block(request(ECHO))]))],
-    ],
-    [
-      '5.3.1 a stream that depends on itself, by HEADERS in pieces',
-      E.ProtocolError,
-      [
-        frame(HEADERS, Flag.Priority, 1, Buffer.concat([priority(1), ONE])),
-        frame(CONTINUATION, Flag.EndHeaders, 1, Buffer.concat([TWO, THREE])),
-      ],
-    ],
-    [
-      '5.3.1 a stream that depends on itself, by PRIORITY',
-      E.ProtocolError,
-      [begin(1, HOLD), frame(FrameType.Priority, 0, 1, priority(1))],
-    ],
-    [
       '6.3 PRIORITY of an invalid length',
       E.FrameSizeError,
       [begin(1, HOLD), frame(FrameType.Priority, 0, 1, Buffer.alloc(4))],
     ],
+    [
+      '6.2 HEADERS with more padding than payload',
+      E.ProtocolError,
+      [frame(HEADERS, END | Flag.Padded, 1, Buffer.from([9, 0x82]))],
+    ],
     ['6.9 WINDOW_UPDATE of 0', E.ProtocolError, [begin(1, HOLD), windowUpdate(1, 0)]],
-    ['6.9.1 a window beyond 2^31 - 1', E.FlowControlError, [begin(1, HOLD), windowUpdate(1, 2 ** 31 - 1)]],
     [
       '8.1 trailers that are not the end',
       E.ProtocolError,
       [begin(1), data(1, message('x'), 0), headers(1, [['a', 'b']])],
-    ],
-    [
-      '8.1.1 content-length more than DATA',
-      E.ProtocolError,
-      [headers(1, request(ECHO, [['content-length', '9']])), data(1, message('x'))],
-    ],
-    [
-      '8.1.1 content-length less than DATA',
-      E.ProtocolError,
-      [headers(1, request(ECHO, [['content-length', '5']])), data(1, message('x'), 0)],
-    ],
-    ['8.1.1 content-length and no DATA', E.ProtocolError, bad(request(ECHO, [['content-length', '6']]))],
-    [
-      '8.1.1 two content-lengths',
-      E.ProtocolError,
-      bad(
-        request(ECHO, [
-          ['content-length', '6'],
-          ['content-length', '7'],
-        ]),
-      ),
     ],
     ['8.2 a name in upper case', E.ProtocolError, bad(request(ECHO, [['X-A', '1']]))],
     ['8.2 an empty name', E.ProtocolError, bad(request(ECHO, [['', '1']]))],
     ['8.2.1 a line break in a value', E.ProtocolError, bad(request(ECHO, [['x', 'a\nb']]))],
     ['8.2.1 a zero byte in a value', E.ProtocolError, bad(request(ECHO, [['x', 'a\0b']]))],
     ['8.2.2 connection', E.ProtocolError, bad(request(ECHO, [['connection', 'keep-alive']]))],
-    ['8.2.2 transfer-encoding', E.ProtocolError, bad(request(ECHO, [['transfer-encoding', 'chunked']]))],
-    ['8.2.2 te other than trailers', E.ProtocolError, bad(request(ECHO, [['te', 'gzip']]))],
     ['8.3 a pseudo-header after others', E.ProtocolError, bad([...request(ECHO), [':authority', 'x']])],
     ['8.3 an unknown pseudo-header', E.ProtocolError, bad([[':what', 'x'], ...request(ECHO)])],
     ['8.3 a pseudo-header of answers', E.ProtocolError, bad([[':status', '200'], ...request(ECHO)])],
-    ['8.3.1 no :method', E.ProtocolError, bad(without(':method'))],
-    ['8.3.1 no :scheme', E.ProtocolError, bad(without(':scheme'))],
-    ['8.3.1 no :path', E.ProtocolError, bad(without(':path'))],
-    ['8.3.1 an empty :path', E.ProtocolError, bad([[':path', ''], ...without(':path')])],
+    ['8.3.1 no :method, without gRPC', E.ProtocolError, bad(request(ECHO).slice(1, 3))],
+    ['8.3.1 no :path, without gRPC', E.ProtocolError, bad(request(ECHO).slice(0, 2))],
     ['8.3.1 :path twice', E.ProtocolError, bad([[':path', ECHO], ...request(ECHO)])],
     ['6.5.2 a list of headers longer than allowed', E.FrameSizeError, [hugeHeaders(1, request(ECHO))]],
   ])('%s', (_section, code, bytes) => {

@@ -75,6 +75,20 @@ describe('a flood ends the connection', () => {
       frame(FrameType.Priority, 0, 1, Buffer.from([0, 0, 0, 3, 1])),
     ],
     ['maxIdleFrames', { maxIdleFrames: 10 }, Array.from({ length: 10 }, () => frame(0x50, 0, 0)), frame(0x50, 0, 0)],
+    ...[data(9, message('x')), reset(9), windowUpdate(9, 1), frame(FrameType.PushPromise, 4, 1, uint32(2))].map(
+      (ignored): [keyof GrpcLimits, Partial<GrpcLimits>, Buffer[], Buffer] => [
+        'maxIdleFrames',
+        { maxIdleFrames: 10 },
+        Array.from({ length: 10 }, () => ignored),
+        ignored,
+      ],
+    ),
+    [
+      'maxIdleFrames',
+      { maxIdleFrames: 10 },
+      [headers(1, request(HOLD)), reset(1), ...Array.from({ length: 10 }, () => data(1, message('x')))],
+      data(1, message('x')),
+    ],
     [
       'maxResets',
       { maxResets: 10 },
@@ -226,7 +240,6 @@ describe('timeouts', () => {
     ['handshakeMs', []],
     ['handshakeMs', [Buffer.from(PREFACE.subarray(0, 12))]],
     ['handshakeMs', [Buffer.from(PREFACE)]],
-    ['settingsAckMs', [Buffer.from(PREFACE), settings()]],
     [
       'frameMs',
       [Buffer.from(PREFACE), settings(), frame(4, 1, 0), call(1, ECHO), data(3, message('x')).subarray(0, 5)],
@@ -242,6 +255,16 @@ describe('timeouts', () => {
     expect(peer.connection.endedReason).toBeUndefined();
     peer.wait(1);
     expect(peer.connection.endedReason).toBe(`limit ${limit}`);
+  });
+
+  it('settingsAckMs: a client that never acknowledges keeps its connection, and is then held to the limits', () => {
+    const limits = { settingsAckMs: 5000, maxConcurrentStreams: 0, maxResets: 0 };
+    const peer = new Peer({}, limits, false);
+    peer.send(Buffer.from(PREFACE), settings(), call(1, ECHO));
+    peer.wait(5000);
+    expect(peer.connection.endedReason).toBeUndefined();
+    peer.send(call(3, ECHO));
+    expect(peer.connection.endedReason).toBe('limit maxResets');
   });
 
   it('frameMs: single bytes do not extend it', () => {

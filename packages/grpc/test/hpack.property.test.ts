@@ -87,7 +87,13 @@ describe('an encoded block', () => {
             each === 'headers'
               ? [into.subarray(0, encoder.encodeHeaders(into, 0)), HEADERS]
               : each === 'ok'
-                ? [into.subarray(0, encoder.encodeOk(into, 0)), [['grpc-status', '0']]]
+                ? [
+                    into.subarray(0, encoder.encodeOk(into, 0)),
+                    [
+                      ['grpc-status', '0'],
+                      ['grpc-message', ''],
+                    ],
+                  ]
                 : [encoder.encodeFields(each.fields), each.fields.map((one) => [one.name, one.value])];
           decoder.write(Buffer.from(bytes));
           decoder.execute();
@@ -130,13 +136,13 @@ describe('an encoded block', () => {
       { numRuns: 300 },
     ));
 
-  it('takes three bytes, then one, when the peer has the fields in its table', () => {
+  it('takes one byte for each field when the peer has the fields in its table', () => {
     const encoder = new ResponseEncoder();
     const into = Buffer.alloc(256);
     encoder.encodeHeaders(into, 0);
     encoder.encodeOk(into, 0);
     expect(encoder.encodeHeaders(into, 0)).toBe(3);
-    expect(encoder.encodeOk(into, 0)).toBe(1);
+    expect(encoder.encodeOk(into, 0)).toBe(2);
   });
 });
 

@@ -11,6 +11,7 @@ import { HpackDecoder } from '../src/hpack/decoder.js';
 import { type GrpcLimits, limitsOf } from '../src/limits.js';
 import type { Method } from '../src/method.js';
 import { BlockPool } from '../src/output.js';
+import type { PlainHttpHandler } from '../src/plain-http.js';
 import type { ConnectionObserver, ServerContext } from '../src/server-context.js';
 
 export interface Frame {
@@ -135,7 +136,12 @@ export class Peer {
   /** The socket accepts nothing, so that congestion lasts. */
   stuck = false;
 
-  constructor(methods: Readonly<Record<string, Method>>, limits: Partial<GrpcLimits> = {}, withSettings = true) {
+  constructor(
+    methods: Readonly<Record<string, Method>>,
+    limits: Partial<GrpcLimits> = {},
+    withSettings = true,
+    httpHandler?: PlainHttpHandler,
+  ) {
     const all = limitsOf(limits);
     const observer: ConnectionObserver = {
       opened: () => this.events.push('opened'),
@@ -163,6 +169,7 @@ export class Peer {
     this.connection = new Connection({
       shared: this.shared,
       peer: 'test',
+      httpHandler,
       nowMs: this.nowMs,
       wake: () => this.woken++,
       flushNow: () => this.#push(),
@@ -196,6 +203,7 @@ export class Peer {
       this.connection.outputTaken();
       this.#take(frames);
       if (this.connection.congested && !this.stuck) this.connection.congested = false;
+      frames.push(...this.#pushed.splice(0));
     } while (this.connection.output.bytes > 0);
     return frames;
   }

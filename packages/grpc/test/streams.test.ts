@@ -1,8 +1,9 @@
 /** How a handler reads and writes a stream. */
+import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { FrameType } from '../src/frame.js';
 import { GrpcError } from '../src/index.js';
-import type { StreamCall } from '../src/method.js';
+import type { OutgoingMessage, StreamCall } from '../src/method.js';
 import { data, headers, describe as lines, message, Peer, request, windowUpdate } from './raw.js';
 import { stream } from './support.js';
 
@@ -182,6 +183,52 @@ describe('write', () => {
     expect(Buffer.concat(sent).equals(Buffer.concat([framed, Buffer.of(0, 0, 0, 0, 1, 8), Buffer.alloc(5)]))).toBe(
       true,
     );
+  });
+
+  it('gives each message its own frames, whatever its length and however the windows grow', () => {
+    const lengths = fc.array(fc.oneof(fc.nat(20), fc.nat(5000), fc.nat(40_000)), { minLength: 1, maxLength: 20 });
+    const write = fc.tuple(fc.constantFrom('parts', 'encoded', 'framed', 'framed and encoded'), lengths);
+    const steps = fc.array(fc.tuple(write, fc.oneof(fc.nat(10), fc.nat(100_000))), { maxLength: 8 });
+    fc.assert(
+      fc.property(steps, (history) => {
+        const { peer, call } = opened();
+        const frames = peer.taken();
+        const expected: Buffer[] = [];
+        const encoding = (bytes: Buffer): OutgoingMessage => ({
+          byteLength: bytes.length,
+          writeTo: (into, at) => into.set(bytes, at),
+        });
+        for (const [[way, sizes], increment] of history) {
+          const bodies = sizes.map((size, index) => Buffer.alloc(size, expected.length + index));
+          const prefixed = bodies.map((body) => message(body));
+          expected.push(...prefixed);
+          if (way === 'framed') call.writeFramed!(Buffer.concat(prefixed));
+          else if (way === 'framed and encoded') call.writeFramed!(encoding(Buffer.concat(prefixed)));
+          else if (way === 'encoded') for (const body of bodies) call.writeWith(encoding(body));
+          else for (const body of bodies) call.write(body.subarray(0, 3), body.subarray(3));
+          frames.push(...peer.send(windowUpdate(0, increment + 1), windowUpdate(1, increment + 1)));
+        }
+        frames.push(...peer.send(windowUpdate(0, 2 ** 30), windowUpdate(1, 2 ** 30)));
+        const payloads = frames.filter(({ type }) => type === FrameType.Data).map(({ payload }) => payload);
+        for (const whole of expected) {
+          let received = payloads.shift()!;
+          while (received.length < whole.length) received = Buffer.concat([received, payloads.shift()!]);
+          expect(received.equals(whole)).toBe(true);
+        }
+        expect(payloads).toEqual([]);
+      }),
+    );
+  });
+
+  it('leaves a batch of short messages in its shared buffer while the socket accepts nothing', () => {
+    const { peer, call } = opened();
+    peer.send(windowUpdate(0, 2 ** 30), windowUpdate(1, 2 ** 30));
+    const batch = Buffer.concat(Array.from({ length: 8000 }, () => message(Buffer.alloc(95))));
+    peer.stuck = true;
+    call.writeFramed!(batch);
+    expect(peer.connection.output.bytes).toBeLessThan(batch.length / 10);
+    peer.stuck = false;
+    expect(peer.taken().filter(({ type }) => type === FrameType.Data)).toHaveLength(8000);
   });
 
   it('takes only their own size for short messages that wait', () => {

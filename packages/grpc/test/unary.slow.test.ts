@@ -3,7 +3,19 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { FrameType } from '../src/frame.js';
 import type { OutgoingMessage } from '../src/method.js';
-import { call, data, type Frame, frame, headers, message, Peer, request, settings, windowUpdate } from './raw.js';
+import {
+  call,
+  data,
+  type Frame,
+  frame,
+  headers,
+  message,
+  Peer,
+  request,
+  settings,
+  uint32,
+  windowUpdate,
+} from './raw.js';
 import { inPieces, unary } from './support.js';
 
 const PATH = '/t.T/Echo';
@@ -50,13 +62,15 @@ describe('is handled once, after the complete request', () => {
     ['ended by trailers', [more(whole), headers(1, [['x', 'y']], 5)], 'a message'],
     ['empty', [last(message(''))], ''],
     ['as long as it may be', [last(message('x'.repeat(100)))], 'x'.repeat(100)],
+    ['whose request is never ended', [more(message('one'))], 'one'],
+    ['with a second message', [last(Buffer.concat([message('one'), message('two')]))], 'one'],
+    ['with a second message later', [more(message('one')), last(message('two'))], 'one'],
   ])('%s', (_shape, bytes, text) => {
     expect(answer(...bytes)).toMatchObject({ handled: 1, message: text, status: { 'grpc-status': '0' } });
   });
 });
 
 describe('is not handled', () => {
-  const two = message('one');
   it.each<[shape: string, bytes: Buffer[], code: string, details: string]>([
     ['without a message', [last(Buffer.alloc(0))], '2', 'EOF'],
     ['cut short', [last(message('whole').subarray(0, 7))], '2', 'unexpected EOF'],
@@ -72,8 +86,6 @@ describe('is not handled', () => {
       '8',
       'grpc: received message larger than max (2130706432 vs. 100)',
     ],
-    ['with two messages', [last(Buffer.concat([two, two]))], '13', 'grpc: received a second message of a unary call'],
-    ['with a second message later', [more(two), last(two)], '13', 'grpc: received a second message of a unary call'],
     [
       'compressed without saying how',
       [last(message('x', 1))],
@@ -86,6 +98,13 @@ describe('is not handled', () => {
       message: undefined,
       status: expect.objectContaining({ ':status': '200', 'grpc-status': code, 'grpc-message': details }),
     });
+  });
+
+  it('if its reset arrives with its message', () => {
+    let handled = 0;
+    const peer = new Peer({ [PATH]: unary(() => void handled++) });
+    peer.send(headers(1, request(PATH)), more(message('one')), frame(FrameType.RstStream, 0, 1, uint32(8)));
+    expect(handled).toBe(0);
   });
 
   it('if its headers end the stream', () => {

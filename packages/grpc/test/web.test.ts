@@ -1,5 +1,7 @@
+import { once } from 'node:events';
 import { type ClientHttp2Session, connect, constants, type OutgoingHttpHeaders } from 'node:http2';
 import { createServer } from 'node:net';
+import { text } from 'node:stream/consumers';
 import { systemClock } from '@kontiki/std/node';
 import { afterEach, describe, expect, it } from 'vitest';
 import { type AcceptOptions, GrpcServer, type PlainHttpHandler } from '../src/index.js';
@@ -68,6 +70,13 @@ const echo: PlainHttpHandler = async ({ method, path, headers, body }) => ({
 });
 
 describe('a request that is not gRPC', () => {
+  it('is asked for its body if it expects that', async () => {
+    const session = await join({ web: echo });
+    const stream = session.request({ ':method': 'POST', ':path': '/a', expect: '100-Continue' });
+    await once(stream, 'continue');
+    expect(await text(stream.end('body'))).toBe('POST /a body');
+  });
+
   it('gets a complete response, without trailers', async () => {
     const session = await join({ web: echo });
     const got = await ask(session, { ':path': '/a?b=c', ':authority': 'k.example:1', 'x-one': '1' });

@@ -96,6 +96,27 @@ const PURPOSES: Readonly<Record<string, string>> = {
   'Health/Watch': 'Streams the result of `Check` whenever it changes',
 };
 
+const DIFFERENCES = `## Differences from etcd on the wire
+
+Headers, trailers and DATA frames have the structure of etcd 3.7's, and a client whose HTTP/2 is imperfect keeps its
+connection where etcd keeps it. [A test](../../apps/server/test/compat/transcripts/differences.ts) compares every method
+with etcd. These differences remain:
+
+- Responses have the header \`grpc-accept-encoding\`, and are never compressed. etcd compresses its response to a
+  compressed request.
+- \`RangeStream\` divides a range into messages of about 1 MiB. etcd divides it by a growing number of keys.
+- A refused \`Observe\` ends with its error. etcd ends it with the status OK.
+- Trailers of a request, and a request without \`:authority\`, are accepted.
+- A flood of frames closes the connection, for example more than 100 SETTINGS frames in 10 seconds. A connection that has
+  had no call for an hour is closed with GOAWAY.
+
+With \`--grpc-engine=grpc-js\`, Node's HTTP/2 decides what a client may send:
+
+- It ignores DATA after a reset, but closes the connection after most other violations of HTTP/2. Examples are DATA after
+  the end of a request, a frame on an unused stream, and an invalid setting.
+- It resets a call that has a wrong \`content-length\`, a header of HTTP/1 connections, or no \`:scheme\` or \`:authority\`.
+- Responses also have the headers \`date\` and \`grpc-encoding: identity\`.`;
+
 /** The text of docs/reference/api.md. */
 export function apiReference(): string {
   const lines = [
@@ -119,7 +140,7 @@ export function apiReference(): string {
       );
     }
   }
-  return `${lines.join('\n')}\n`;
+  return `${lines.join('\n')}\n\n${DIFFERENCES}\n`;
 }
 
 function purposeOf(service: string, { name }: MethodDefinition): string {

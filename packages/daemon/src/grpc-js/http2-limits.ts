@@ -1,6 +1,7 @@
 import type { Http2Server, ServerHttp2Session, ServerOptions } from 'node:http2';
 import type { ConnectionInjector, Server, ServerCredentials } from '@grpc/grpc-js';
 import type { Clock } from '@kontiki/std';
+import { respondLikeEtcd } from './respond-like-etcd.js';
 
 /** grpc-js has no options for HTTP/2. If a release lacks these private fields of `Server`, Node's defaults apply. */
 interface ServerFields {
@@ -43,6 +44,7 @@ export function createInjector(
     http2Server.once('session', (session: ServerHttp2Session) => {
       session.once('connect', () => session.destroyed || session.setLocalWindowSize(limits.connectionWindowBytes));
       goAwayBeforeResetLimit(session, limits);
+      session.prependListener('stream', respondLikeEtcd);
     });
   }
   return injector;

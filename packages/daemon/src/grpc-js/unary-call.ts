@@ -48,7 +48,7 @@ export class LargeResponses {
   }
 }
 
-/** A call with one request and one response. Its handler runs when the client has ended the request. */
+/** A call with one request and one response. Its handler runs when the first message is complete. */
 export class GrpcJsUnaryCall extends GrpcJsCall implements UnaryCall {
   message: Uint8Array = new Uint8Array(0);
   readonly #connection: UnaryConnection;
@@ -89,9 +89,6 @@ export class GrpcJsUnaryCall extends GrpcJsCall implements UnaryCall {
   protected async serve(): Promise<void> {
     const message = await this.read();
     if (message === undefined) return this.fail(StatusCode.Unknown, 'EOF');
-    if ((await this.read()) !== undefined) {
-      return this.fail(StatusCode.Internal, 'grpc: received a second message of a unary call');
-    }
     if (!this.isOpen) return;
     const refusal = this.#connection.admit();
     if (refusal !== undefined) return this.finish(refusal);

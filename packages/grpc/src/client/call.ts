@@ -72,6 +72,7 @@ export abstract class ClientCall implements OutgoingStream, Expiring, Abortable 
   readonly window: SendWindow = new SendWindow(0);
   queue: Uint8Array[] | undefined = undefined;
   queueOffset = 0;
+  messageRestBytes = 0;
   queuedBytes = 0;
   unencoded: OutgoingStream['unencoded'] = undefined;
   /** `halfClosed`: nothing more will be queued. `endStreamSent`: everything was written. */

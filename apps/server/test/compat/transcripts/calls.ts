@@ -188,6 +188,7 @@ const small = Buffer.from('value');
 /** The RPCs that lack a succeeding or a failing call in {@link CALLS}, with the reason. */
 export const NOT_CALLED: Readonly<Record<string, string>> = {
   'Cluster/MemberPromote success': 'needs a second member that runs',
+  'Election/Observe failure': 'etcd ends a refused call with the status OK',
   'Health/List failure': 'no well-formed request fails',
   'Health/Watch failure': 'no well-formed request fails',
   'Lease/LeaseKeepAlive failure': 'an unknown lease gets a response',
@@ -311,7 +312,10 @@ export const CALLS: readonly Call[] = [
         Promise.all(times(BURST, () => ok(context.client.election.proclaim({ leader, value: small })))),
     };
   }),
-  anonymous(elections.observe, { name: small }),
+  call(elections.observe, 'without a token', async (context) => {
+    await enableAuth(context);
+    return { name: small };
+  }),
   call(elections.resign, 'success', async (context) => ({ leader: await campaign(context) })),
   call(elections.resign, 'failure'),
 

@@ -26,8 +26,116 @@ export interface Difference {
   explains(mismatch: Mismatch): boolean;
 }
 
-/** Transports: `grpc`, `grpc-js`, `grpc-proxy`. */
-const GRPC_DIFFERENCES: readonly Difference[] = [];
+const ALL_GRPC: readonly string[] = ['grpc', 'grpc-js', 'grpc-proxy'];
+
+/** Calls use the transports of {@link ALL_GRPC}, and imperfect clients `frames to builtin` and `frames to grpc-js`. */
+const GRPC_DIFFERENCES: readonly Difference[] = [
+  {
+    title: 'responses name the compressions that requests may use',
+    reason: 'Earlier releases send the header, and clients may decide by it whether to compress.',
+    transports: ALL_GRPC,
+    explains: ({ aspect, etcd }) => aspect === 'header grpc-accept-encoding' && etcd === undefined,
+  },
+  {
+    title: 'the response to a compressed request is not compressed',
+    reason:
+      'Each message says whether it is compressed, and compressing would block the thread that serves all clients.',
+    transports: ALL_GRPC,
+    explains: ({ aspect, etcd }) => aspect === 'header grpc-encoding' && etcd === 'gzip',
+  },
+  {
+    title: 'RangeStream divides a range into other messages',
+    reason:
+      'etcd adapts a number of keys as it goes. A limit in bytes bounds the memory, and clients merge the messages.',
+    transports: ALL_GRPC,
+    explains: ({ call, aspect, kontiki }) =>
+      /^KV\/RangeStream (large|burst)/.test(call) && aspect === 'messages' && /^[1-9]$/.test(kontiki ?? ''),
+  },
+  {
+    title: 'a refused Observe ends with its error',
+    reason: 'etcd drops the error and reports success, so that the client cannot tell why it sees no leader.',
+    transports: ALL_GRPC,
+    explains: ({ call, aspect }) =>
+      call === 'Election/Observe without a token' && /^header grpc-(status|message)$/.test(aspect),
+  },
+  {
+    title: 'the proxy answers MemberList itself, to any client',
+    reason: 'It lists only its own address, as the proxy of etcd does. The comparison is with an etcd member.',
+    transports: ['grpc-proxy'],
+    explains: ({ call }) => call === 'Cluster/MemberList failure without a token',
+  },
+  {
+    title: 'grpc-js adds the headers date and grpc-encoding',
+    reason: 'Earlier releases send them.',
+    transports: ['grpc-js'],
+    explains: ({ aspect, etcd, kontiki }) =>
+      etcd === undefined && (aspect === 'header date' || (aspect === 'header grpc-encoding' && kontiki === 'identity')),
+  },
+  {
+    title: 'some clients are served that etcd disconnects or refuses',
+    reason: 'Earlier releases serve them, and no client depends on being refused.',
+    transports: ['frames to builtin'],
+    explains: ({ call, kontiki }) =>
+      ['trailers of a request', 'PRIORITY of an invalid length', 'no :authority'].includes(call) &&
+      kontiki?.startsWith('open, the watch continues, a later call: response') === true,
+  },
+  {
+    title: 'more than 100 SETTINGS frames in 10 seconds close the connection',
+    reason: 'It is a limit against floods: each frame can change the window of every stream.',
+    transports: ['frames to builtin'],
+    explains: ({ call, kontiki }) => call === 'SETTINGS before each of many calls' && kontiki === 'closed',
+  },
+  {
+    title: "Node's HTTP/2 serves some clients that etcd disconnects or refuses",
+    reason: 'Node has no options for these rules.',
+    transports: ['frames to grpc-js'],
+    explains: ({ call, kontiki }) =>
+      [
+        'trailers of a request',
+        'trailers after a reset',
+        'a stream id that is used again',
+        'a lower stream id',
+        'ten pings',
+        'the method PUT',
+        'a header value with a line break',
+      ].includes(call) && kontiki !== 'closed',
+  },
+  {
+    title: "Node's HTTP/2 closes the connection or resets a stream after frames that etcd tolerates",
+    reason: 'Node has no options for these rules.',
+    transports: ['frames to grpc-js'],
+    explains: ({ call }) =>
+      [
+        'DATA after the end of a request',
+        'DATA on an unused stream',
+        'DATA on an even stream',
+        'a reset of an unused stream',
+        'WINDOW_UPDATE on an unused stream',
+        'WINDOW_UPDATE of 0 on a stream',
+        'a stream window above the maximum',
+        'a connection window above the maximum',
+        'a setting that takes a window above the maximum',
+        'ENABLE_PUSH of 2',
+        'MAX_FRAME_SIZE of 0',
+        'MAX_FRAME_SIZE above the maximum',
+        'a second acknowledgement of SETTINGS',
+        'an acknowledgement of no PING',
+        'PRIORITY that depends on itself',
+        'HEADERS that depend on themselves',
+        'HEADERS with too much padding',
+        'PUSH_PROMISE',
+        'GOAWAY',
+      ].includes(call),
+  },
+  {
+    title: "Node's HTTP/2 resets a call whose headers violate HTTP/2",
+    reason: 'Not every supported version of Node can turn these checks off.',
+    transports: ['frames to grpc-js'],
+    explains: ({ call, kontiki }) =>
+      /^(no :|a content-length |the header (te|keep-alive|proxy-connection|transfer-encoding|upgrade))/.test(call) &&
+      kontiki === 'open, the watch continues, a later call: response, the call: reset',
+  },
+];
 
 // The differences of the JSON gateway.
 
