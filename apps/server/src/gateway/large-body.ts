@@ -1,10 +1,12 @@
 import { RpcError } from '@kontiki/daemon/grpc';
-import { JsonTranscoder } from '@kontiki/proto/json';
+import { JsonLength, JsonTranscoder } from '@kontiki/proto/json';
 import { type Clock, copy, EMPTY, pause, Semaphore } from '@kontiki/std';
 import { type LargeResponse, MAX_MEASURED_BYTES } from '../reads/large-response.js';
 
 /** Its conversion blocks the event loop for about a millisecond, and its JSON is a young object for V8. */
 const CHUNK_BYTES = 64 * 1024;
+/** Computing the length of the JSON takes at most this part of the time of the conversion, and makes no garbage. */
+const MEASURING_COST = 1 / 16;
 /** So many responses are read at a time. The others hold no buffer. */
 const MAX_READS = 8;
 /** The conversion may make garbage of the free memory in this time. Several collections fit into it. */
@@ -12,6 +14,14 @@ const FILL_MS = 1000;
 const MAX_PAUSE_MS = 30;
 /** Unlike `Buffer.from`, it uses no shared slab, which a chunk that waits for its client would keep in memory. */
 const UTF8 = new TextEncoder();
+
+/** One reading of a response. */
+interface Pass {
+  /** The part of a turn that a byte takes. */
+  readonly cost: number;
+  /** The bytes that it does not use are passed again, with more. */
+  take(bytes: Uint8Array): { readonly text: string; readonly usedBytes: number };
+}
 
 export interface JsonConverterOptions {
   readonly maxChunkBytes?: number;
@@ -54,12 +64,13 @@ export class JsonConverter {
    * @throws RpcError if the call fails meanwhile: the body is incomplete
    */
   chunks(type: string, response: LargeResponse, streamBytes?: number): AsyncGenerator<Uint8Array> {
-    return this.#convert(type, response, streamBytes, (text) => UTF8.encode(text));
+    const transcoder = new JsonTranscoder(type, response.byteLength);
+    return this.#run({ cost: 1, take: (bytes) => transcoder.convert(bytes) }, response, streamBytes);
   }
 
   /**
    * The length of all {@link chunks}, which an HTTP chunk and a WebSocket frame begin with. Unless the response knows it,
-   * it is converted an extra time, so that its JSON is never in memory.
+   * it is read an extra time, so that its JSON is never in memory.
    * @returns `undefined` if the response is too long for that
    * @throws RpcError if the call fails meanwhile
    */
@@ -67,23 +78,18 @@ export class JsonConverter {
     if (response.jsonBytes !== undefined || response.byteLength > MAX_MEASURED_BYTES) return response.jsonBytes;
     const preview = response.preview();
     if (preview === undefined) return undefined;
-    let bytes = 0;
-    for await (const length of this.#convert(type, preview, streamBytes, Buffer.byteLength)) bytes += length;
-    return bytes;
+    const length = new JsonLength(type, response.byteLength);
+    const pass: Pass = { cost: MEASURING_COST, take: (bytes) => ({ text: '', usedBytes: length.add(bytes) }) };
+    // It yields nothing, so this reads to the end.
+    await this.#run(pass, preview, streamBytes).next();
+    return length.jsonBytes;
   }
 
-  /** Yields `map` of each part of the JSON that is not empty. */
-  async *#convert<Part>(
-    type: string,
-    response: LargeResponse,
-    streamBytes: number | undefined,
-    map: (text: string) => Part,
-  ): AsyncGenerator<Part> {
+  async *#run(pass: Pass, response: LargeResponse, streamBytes: number | undefined): AsyncGenerator<Uint8Array> {
     let sentBytes = streamBytes ?? 0;
-    const transcoder = new JsonTranscoder(type, response.byteLength);
     /** What was read, and could not be converted yet. */
     let rest: Uint8Array = EMPTY;
-    const convertNext = async (): Promise<Part[] | undefined> => {
+    const convertNext = async (): Promise<Uint8Array | undefined> => {
       let buffer = this.#freeBuffers.pop() ?? new Uint8Array(this.#chunkBytes);
       // A string is converted whole.
       if (rest.length >= this.#chunkBytes) buffer = new Uint8Array(2 * rest.length);
@@ -91,20 +97,21 @@ export class JsonConverter {
       const length = rest.length + (await read(response, buffer.subarray(rest.length)));
       if (length === rest.length) return undefined;
       // The scheduler of the reads does not count the conversion.
-      await this.turnFor(length);
-      sentBytes += length;
-      const { text, usedBytes } = transcoder.convert(buffer.subarray(0, length));
+      await this.turnFor(length * pass.cost);
+      sentBytes += length * pass.cost;
+      const { text, usedBytes } = pass.take(buffer.subarray(0, length));
       rest = copy(buffer.subarray(usedBytes, length));
       if (buffer.length === this.#chunkBytes) this.#freeBuffers.push(buffer);
-      return text === '' ? [] : [map(text)];
+      return UTF8.encode(text);
     };
     // Calls of a kind that have got about as much share a turn, so that a new one does not wait behind many long ones.
     const kind = streamBytes === undefined ? 'unary' : 'stream';
-    const next = (): Promise<Part[] | undefined> =>
+    const next = (): Promise<Uint8Array | undefined> =>
       this.#reads.run(convertNext, { owner: `${kind} ${Math.floor(Math.log2(1 + sentBytes / CHUNK_BYTES))}` });
-    for (let parts = await next(); parts !== undefined; parts = await next()) {
-      // A response that waits for its turn must not keep the part.
-      if (parts.length > 0) yield parts.pop()!;
+    for (let json = await next(); json !== undefined; json = await next()) {
+      if (json.length > 0) yield json;
+      // A response that waits for its turn must not keep the chunk.
+      json = undefined;
     }
   }
 

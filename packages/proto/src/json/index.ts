@@ -5,6 +5,7 @@
  */
 
 export { fromJson } from './from-json.js';
+export { JsonLength } from './json-length.js';
 export { JsonTranscoder } from './json-transcoder.js';
 export { JsonNumber, JsonObject, jsonValues } from './parse.js';
 export { httpPathOf, methodsByHttpPath } from './routes.js';

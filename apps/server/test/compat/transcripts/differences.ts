@@ -152,7 +152,7 @@ const HTTP_DIFFERENCES: readonly Difference[] = [
     title: 'An observer that may not read the election gets an error',
     reason: 'etcd ends the stream without a message, so that its client cannot tell why.',
     transports: ['http/1', 'http/1 with TLS', 'http/2', 'websocket'],
-    explains: ({ call }) => call === 'Election/Observe failure without a token',
+    explains: ({ call }) => call === 'Election/Observe without a token',
   },
   {
     title: 'Responses have the header `Connection: keep-alive`',

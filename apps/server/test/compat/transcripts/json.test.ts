@@ -57,7 +57,7 @@ async function recordHttp(recorder: Recorder, transport: JsonTransport): Promise
   const transcripts: Record<string, Transcript> = {};
   for (const call of JSON_CALLS) {
     const transcript = (transcripts[call.name] = await record(recorder, transport, call));
-    if (!call.fails) expect(transcript['status'], `${call.name} on ${recorder.server.kind}`).toBe('200');
+    if (recorder.server.kind === 'etcd') expect(transcript['status'] !== '200', `${call.name} fails`).toBe(call.fails);
     for (const headers of WITH_HEADERS.test(call.name) ? REQUEST_HEADERS : []) {
       transcripts[`${call.name} with ${Object.keys(headers)}`] = await record(recorder, transport, call, headers);
     }
