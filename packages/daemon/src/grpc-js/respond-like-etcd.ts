@@ -23,7 +23,7 @@ export function respondLikeEtcd(stream: ServerHttp2Stream, request: IncomingHttp
     stream.resume();
   };
   // Node puts all messages that it writes together into the same DATA frames. Without this method it writes them in turn.
-  stream._writev = undefined;
+  Object.assign(stream, { _writev: undefined });
 }
 
 function withPlainMessage(fields: OutgoingHttpHeaders): OutgoingHttpHeaders {

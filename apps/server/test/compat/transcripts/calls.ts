@@ -236,9 +236,9 @@ export const CALLS: readonly Call[] = [
   call(kv.deleteRange, 'success', (context) => putKeys(context, 2, small)),
   call(kv.deleteRange, 'large', async (context) => ({ ...(await putKeys(context, 3, LARGE)), prevKv: true })),
   call(kv.deleteRange, 'failure'),
-  call(kv.txn, 'success', ({ key }) => ({ success: [{ request: { $case: 'requestPut', value: { key } } }] })),
+  call(kv.txn, 'success', ({ key }) => ({ success: [{ request: { $case: 'requestPut' as const, value: { key } } }] })),
   call(kv.txn, 'large', async (context) => ({
-    success: [{ request: { $case: 'requestRange', value: await putKeys(context, 3, LARGE) } }],
+    success: [{ request: { $case: 'requestRange' as const, value: await putKeys(context, 3, LARGE) } }],
   })),
   call(kv.txn, 'failure', ({ key }) => ({
     success: times(2, () => ({ request: { $case: 'requestPut', value: { key } } }) as const),
