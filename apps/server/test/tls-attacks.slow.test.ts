@@ -116,7 +116,7 @@ const dawdlers: readonly (readonly [string, open: () => Socket, said: string, sl
     '\x01\0\x01\xfc',
   ],
   ['the preface', () => secure(ports[0]!, good), PREFACE.slice(0, 2), PREFACE.slice(2)],
-  ['the first frame', () => secure(ports[0]!, good), PREFACE, SETTINGS],
+  ['the first frame', () => secure(ports[0]!, good), PREFACE, `\0\0\x3c${SETTINGS.slice(3)}${'\0'.repeat(60)}`],
   ['a frame', () => secure(ports[0]!, good), `${PREFACE}${SETTINGS}\0\x40\0`, '\0'.repeat(1000)],
   ['headers', () => secure(ports[1]!, good), 'GET /health HTTP/1.1\r\nHost: 127.0.0.1\r\nX-Slow: ', 'a'.repeat(1000)],
   [
