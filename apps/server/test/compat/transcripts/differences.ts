@@ -128,12 +128,14 @@ const GRPC_DIFFERENCES: readonly Difference[] = [
       ].includes(call),
   },
   {
-    title: "Node's HTTP/2 resets a call whose headers violate HTTP/2",
-    reason: 'Not every supported version of Node can turn these checks off.',
+    title: "Node's HTTP/2 refuses headers that violate HTTP/2",
+    reason: 'Node has no option for these rules. Node 20 resets the call, and Node 24 closes the connection.',
     transports: ['frames to grpc-js'],
     explains: ({ call, kontiki }) =>
-      /^(no :|a content-length |the header (te|keep-alive|proxy-connection|transfer-encoding|upgrade))/.test(call) &&
-      kontiki === 'open, the watch continues, a later call: response, the call: reset',
+      /^(no :|the header (?!host)|a content-length |a second :path|a header name in upper case)|pseudo-header/.test(
+        call,
+      ) &&
+      (kontiki === 'closed' || kontiki === 'open, the watch continues, a later call: response, the call: reset'),
   },
 ];
 
