@@ -20,7 +20,7 @@ const CHECKS = 'corrupt-check-time compact-hash-check-time downgrade-check-time'
 const SERVER_FLAGS: Readonly<Record<string, readonly string[]>> = {
   huge: [
     ...set('max-wals snapshot-count snapshot-catchup-entries', MAX_UINT64),
-    ...set('max-txn-ops backend-batch-limit compaction-batch-limit max-learners quota-backend-bytes', MAX_INT64),
+    ...set('max-txn-ops backend-batch-limit compaction-batch-limit max-learners', MAX_INT64),
     ...set('bootstrap-defrag-threshold-megabytes', MAX_UINT64),
     ...set(`${KEEPALIVE} ${INTERVALS} ${CHECKS} auto-compaction-retention`, CENTURY),
     '--feature-gates=CompactHashCheck=true',
@@ -77,7 +77,7 @@ describe.skipIf(findEtcd() === undefined || findKontiki() === undefined)('with e
   });
 
   it.each(['builtin', 'grpc-js'])('the largest values work (%s)', async (engine) => {
-    const largest = set('max-request-bytes auth-token-ttl auto-compaction-retention', MAX_INT64);
+    const largest = set('max-request-bytes quota-backend-bytes auth-token-ttl auto-compaction-retention', MAX_INT64);
     await expectToWork(await start('kontiki', [...SERVER_FLAGS['huge']!, ...largest, `--grpc-engine=${engine}`]));
   });
 
