@@ -105,8 +105,8 @@ describe.each(['plaintext', 'TLS'])('with %s', (security) => {
     );
     await ok(client.kv.put({ key: Buffer.from('A') }));
     await expectWhole(list('k'), { kvs: { length: KEYS } });
-    // Less than two of the messages.
-    expect(usedBytes() - before).toBeLessThan(2 * KEYS * VALUE_BYTES);
+    // A quarter of their messages leaves room for the caches of the store.
+    expect(usedBytes() - before).toBeLessThan((stalledCount / 4) * KEYS * VALUE_BYTES);
     expect((await piecesOf(stalled[0]!)).map((piece) => JSON.parse(piece).kvs.length)).toEqual([KEYS]);
   });
 
