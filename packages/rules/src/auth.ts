@@ -34,7 +34,7 @@ function applyFields(request: Request, state: State, index: number): object | un
     synchronous(tokens.withdraw(request.authUserDelete.name), 'TokenStore.withdraw');
   } else if (request.authUserChangePassword !== undefined) {
     const { name, hashedPassword } = request.authUserChangePassword;
-    users.changePassword(name, fromBase64(hashedPassword));
+    users.changePassword(name, users.user(name).noPassword ? '' : fromBase64(hashedPassword));
     synchronous(tokens.withdraw(name), 'TokenStore.withdraw');
   } else if (request.authUserGrantRole !== undefined) {
     users.grantRole(request.authUserGrantRole.user, request.authUserGrantRole.role);
@@ -81,7 +81,11 @@ function credentialOf({ options, hashedPassword }: rpc.AuthUserAddRequest): Cred
   return options?.noPassword === true ? { noPassword: true } : { passwordHash: fromBase64(hashedPassword) };
 }
 
-/** Decodes a password hash, which is ASCII. */
+/** Decodes a password hash. etcd logs a client's hash unchecked, and rejects it here. @throws RequestError as etcd does */
 function fromBase64(text: string): string {
-  return toLatin1(Uint8Array.from(atob(text), (character) => character.charCodeAt(0)));
+  try {
+    return atob(text);
+  } catch (cause) {
+    throw new RequestError('NoPasswordUser', { cause });
+  }
 }

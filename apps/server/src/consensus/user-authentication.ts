@@ -5,6 +5,7 @@ import { RaftError } from '@kontiki/raft';
 import type { Reply, Request } from '@kontiki/rules';
 import { type Clock, Semaphore } from '@kontiki/std';
 import { filesLostError, ServerError } from '../errors.js';
+import { checkAuthRequest, emptyPasswordError, givenHash, isEmptyPassword } from './auth-requests.js';
 import type { Origin } from './propose.js';
 
 /** Per address. All clients behind a proxy or NAT log in at once after a restart. */
@@ -138,9 +139,11 @@ export class UserAuthentication {
   async manage(request: Request, origin: ManagingOrigin | undefined): Promise<Reply> {
     const { propose } = this.#options;
     const { authUserAdd, authUserChangePassword } = request;
-    if (authUserAdd !== undefined && authUserAdd.options?.noPassword !== true) {
-      return propose({ authUserAdd: await this.#hashed(authUserAdd, origin) }, origin);
+    checkAuthRequest(request);
+    if (authUserAdd?.options?.noPassword === true) {
+      return propose({ authUserAdd: { ...authUserAdd, password: '', hashedPassword: '' } }, origin);
     }
+    if (authUserAdd !== undefined) return propose({ authUserAdd: await this.#hashed(authUserAdd, origin) }, origin);
     if (authUserChangePassword !== undefined) {
       return propose({ authUserChangePassword: await this.#hashed(authUserChangePassword, origin) }, origin);
     }
@@ -208,20 +211,26 @@ export class UserAuthentication {
     origin: ManagingOrigin | undefined,
   ): Promise<R> {
     if (Buffer.byteLength(request.password) > PASSWORD_BYTES_MAX) throw new ServerError('PasswordTooLong');
-    const hash = await this.#hashInTurn(request.password, origin);
+    const { passwords } = this.#options;
+    const given = isEmptyPassword(request.password) ? givenHash(request.hashedPassword) : undefined;
+    const hash = await this.#hashInTurn(origin, async () => {
+      if (given === undefined) return passwords.hash(request.password);
+      if (await passwords.verify('', given)) throw emptyPasswordError();
+      return given;
+    });
     // Hashes wait in a queue, so the caller's token may have been revoked meanwhile.
     origin?.reauthorize?.();
     return { ...request, password: '', hashedPassword: btoa(hash) };
   }
 
-  async #hashInTurn(password: string, origin: Origin | undefined): Promise<string> {
+  async #hashInTurn(origin: Origin | undefined, hash: () => Promise<string>): Promise<string> {
     if (this.#pendingHashes >= MAX_PENDING_HASHES) throw new ServerError('RequestTooManyRequests');
     this.#pendingHashes++;
     try {
       return await this.#hashing.run(() => {
         if (this.#isClosed) throw new ServerError('Stopped');
         if (origin?.cancelled === true) throw new ServerError('Canceled');
-        return this.#options.passwords.hash(password);
+        return hash();
       });
     } finally {
       this.#pendingHashes--;

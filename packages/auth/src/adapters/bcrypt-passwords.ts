@@ -21,7 +21,8 @@ const WORKER = `
         : bcrypt.compareSync(password, hash || bcrypt.genSaltSync(cost) + '.'.repeat(31));
       parentPort.postMessage({ id, result });
     } catch (error) {
-      parentPort.postMessage({ id, error: String(error) });
+      // No password matches a malformed hash, which etcd stores unchecked.
+      parentPort.postMessage(hash ? { id, result: false } : { id, error: String(error) });
     }
   });
 `;

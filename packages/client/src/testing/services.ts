@@ -163,8 +163,11 @@ function authHandlers(member: Member, clock: Clock): Handlers<typeof rpc.AuthDef
     userGet: (authUserGet, asker) => carriedOut(member, { authUserGet }, asker),
     userList: (authUserList, asker) => carriedOut(member, { authUserList }, asker),
     userDelete: (authUserDelete, asker) => carriedOut(member, { authUserDelete }, asker),
-    userChangePassword: async (change, asker) =>
-      carriedOut(member, { authUserChangePassword: await hashed(change) }, asker),
+    async userChangePassword(change, asker) {
+      // As in etcd, the empty password is not hashed, so that it does not become valid.
+      const authUserChangePassword = change.password === '' ? change : await hashed(change);
+      return carriedOut(member, { authUserChangePassword }, asker);
+    },
     userGrantRole: (authUserGrantRole, asker) => carriedOut(member, { authUserGrantRole }, asker),
     userRevokeRole: (authUserRevokeRole, asker) => carriedOut(member, { authUserRevokeRole }, asker),
     roleAdd: (authRoleAdd, asker) => carriedOut(member, { authRoleAdd }, asker),
