@@ -132,10 +132,10 @@ describe('encoded operations', () => {
       { numRuns: 1000 },
     ));
 
-  it('are invalid with a user that is not UTF-8, also after one with the same code points', () => {
+  it('tell a user that is not UTF-8 from the one with the same code points', () => {
     const entry = (name: string) => encodeOperation(1n, 'put', new Uint8Array(0), { user: name, revision: 0 });
     expect(decodeRequest(entry('é')).header?.username).toBe('é');
-    expect(() => decodeRequest(entry('e').fill(0xe9, -1))).toThrow('invalid UTF-8');
+    expect(decodeRequest(entry('e').fill(0xe9, -1)).header?.username).toBe('\udce9');
   });
 });
 

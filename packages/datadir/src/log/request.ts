@@ -1,7 +1,8 @@
 import type { Identity } from '@kontiki/auth';
-import { internal, OperationView, rpc } from '@kontiki/proto';
+import { BinaryReader, etcdserver, internal, OperationView, rpc } from '@kontiki/proto';
 import type { Request } from '@kontiki/rules';
-import { decodeV2Request, isV2Request, translateV2Request } from './v2-request.js';
+import { TolerantReader } from '../encoding/tolerant-reader.js';
+import { isV2Request, translateV2Request } from './v2-request.js';
 
 const EMPTY = internal.InternalRaftRequest.create();
 
@@ -21,15 +22,20 @@ export function headerOf(id: bigint, by: Identity | undefined): internal.Request
  * @throws Error if the bytes are not a request, which never happens for entries that Kontiki proposed
  */
 export function decodeRequest(data: Uint8Array): Request {
-  return decodeOperation(data) ?? decodeAny(data);
+  try {
+    return decodeOperation(data) ?? decodeAny(data, new BinaryReader(data));
+  } catch {
+    // An etcd member has logged something that this server refuses from its own clients.
+    return decodeAny(data, new TolerantReader(data));
+  }
 }
 
-function decodeAny(data: Uint8Array): Request {
+function decodeAny(data: Uint8Array, reader: BinaryReader): Request {
   if (isV2Request(data)) {
-    const v2 = decodeV2Request(data);
+    const v2 = etcdserver.Request.decode(reader);
     return { ...translateV2Request(v2), ID: v2.ID };
   }
-  const decoded = internal.InternalRaftRequest.decode(data);
+  const decoded = internal.InternalRaftRequest.decode(reader);
   return decoded.v2 === undefined ? decoded : { ...decoded, ...translateV2Request(decoded.v2) };
 }
 

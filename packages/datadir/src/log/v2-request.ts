@@ -1,4 +1,4 @@
-import { etcdserver, type internal } from '@kontiki/proto';
+import type { etcdserver, internal } from '@kontiki/proto';
 import { RequestTag } from '@kontiki/proto/tags';
 import { VarintReader } from '@kontiki/std';
 
@@ -19,11 +19,6 @@ export function isV2Request(data: Uint8Array): boolean {
   if (at < 0) return false;
   const first = data[at + 2];
   return data[at] === RequestTag.Method && first !== undefined && first >= 0x41 && first <= 0x5a;
-}
-
-/** @throws Error if the bytes are not a v2 request */
-export function decodeV2Request(data: Uint8Array): etcdserver.Request {
-  return etcdserver.Request.decode(data);
 }
 
 /** Translates a request about a member or the cluster version to the v3 API. Any other request is returned as `v2`. */

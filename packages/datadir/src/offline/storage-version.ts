@@ -4,10 +4,10 @@
 
 import { compareMinorVersions, formatClusterVersion, type MinorVersion, parseMinorVersion } from '@kontiki/cluster';
 import { type Backend, META_TABLE } from '@kontiki/mvcc';
-import { internal } from '@kontiki/proto';
 import type { Entry } from '@kontiki/raft';
 import { fromLatin1 } from '@kontiki/std';
 import { OfflineError } from '../errors.js';
+import { decodeRequest } from '../log/request.js';
 import { isV2Request } from '../log/v2-request.js';
 import { MetaTable } from '../tables/meta.js';
 
@@ -95,7 +95,7 @@ function versionOfEntries(entries: readonly Entry[]): MinorVersion | undefined {
   let highest: MinorVersion | undefined;
   for (const { kind, data } of entries) {
     if (kind !== 'normal' || isV2Request(data)) continue;
-    const test = internal.InternalRaftRequest.decode(data).downgradeVersionTest;
+    const test = decodeRequest(data).downgradeVersionTest;
     const version = test && parseMinorVersion(test.ver);
     if (version !== undefined && (highest === undefined || compareMinorVersions(version, highest) > 0))
       highest = version;

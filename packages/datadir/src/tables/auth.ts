@@ -3,12 +3,14 @@ import type { Backend } from '@kontiki/mvcc';
 import { auth } from '@kontiki/proto';
 import { fromProtoPermission, toProtoPermission } from '@kontiki/rules';
 import { viewOf } from '@kontiki/std';
+import { decodeText, encodeText, TextPreservingWriter } from '../encoding/text.js';
+import { TolerantReader } from '../encoding/tolerant-reader.js';
 
 const STATE = 'auth';
 const USERS = 'authUsers';
 const ROLES = 'authRoles';
-const ENABLED = utf8('authEnabled');
-const REVISION = utf8('authRevision');
+const ENABLED = encodeText('authEnabled');
+const REVISION = encodeText('authRevision');
 
 /** The `auth`, `authUsers` and `authRoles` tables: whether it is enabled, its revision, and an `authpb` message per name. */
 export class AuthTable implements AuthStore {
@@ -23,7 +25,7 @@ export class AuthTable implements AuthStore {
     const revision = this.#backend.get(STATE, REVISION);
     const users: User[] = [];
     for await (const chunk of this.#backend.scan(USERS)) {
-      for (const [, value] of chunk) users.push(toUser(auth.User.decode(value)));
+      for (const [, value] of chunk) users.push(toUser(auth.User.decode(new TolerantReader(value))));
     }
     const roles: Role[] = [];
     for await (const chunk of this.#backend.scan(ROLES)) {
@@ -33,21 +35,26 @@ export class AuthTable implements AuthStore {
   }
 
   saveUser({ name, passwordHash, noPassword, roles }: User): void {
-    const user = { name: utf8(name), password: utf8(passwordHash), roles: [...roles], options: { noPassword } };
-    this.#backend.put(USERS, user.name, auth.User.encode(user).finish());
+    const user = {
+      name: encodeText(name),
+      password: encodeText(passwordHash),
+      roles: [...roles],
+      options: { noPassword },
+    };
+    this.#backend.put(USERS, user.name, auth.User.encode(user, new TextPreservingWriter()).finish());
   }
 
   removeUser(name: string): void {
-    this.#backend.delete(USERS, utf8(name));
+    this.#backend.delete(USERS, encodeText(name));
   }
 
   saveRole({ name, permissions }: Role): void {
-    const role = { name: utf8(name), keyPermission: permissions.map(toProtoPermission) };
+    const role = { name: encodeText(name), keyPermission: permissions.map(toProtoPermission) };
     this.#backend.put(ROLES, role.name, auth.Role.encode(role).finish());
   }
 
   removeRole(name: string): void {
-    this.#backend.delete(ROLES, utf8(name));
+    this.#backend.delete(ROLES, encodeText(name));
   }
 
   saveState(enabled: boolean, revision: number): void {
@@ -59,17 +66,14 @@ export class AuthTable implements AuthStore {
 }
 
 function toUser({ name, password, roles, options }: auth.User): User {
-  return { name: text(name), passwordHash: text(password), noPassword: options?.noPassword ?? false, roles };
+  return {
+    name: decodeText(name),
+    passwordHash: decodeText(password),
+    noPassword: options?.noPassword ?? false,
+    roles,
+  };
 }
 
 function toRole({ name, keyPermission }: auth.Role): Role {
-  return { name: text(name), permissions: keyPermission.map(fromProtoPermission) };
-}
-
-function utf8(value: string): Uint8Array {
-  return new TextEncoder().encode(value);
-}
-
-function text(bytes: Uint8Array): string {
-  return new TextDecoder().decode(bytes);
+  return { name: decodeText(name), permissions: keyPermission.map(fromProtoPermission) };
 }
