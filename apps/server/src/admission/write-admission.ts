@@ -6,21 +6,26 @@
  * 3. Memory (`check-memory.ts`).
  * 4. The quotas of its prefixes (`quotas/`). A write that has waited for them passes the others again.
  *
+ * The log gets our encoding of a request (`canonical-form.ts`), which etcd members apply alike (`mixed-cluster.ts`).
+ *
  * Locks, elections, the JSON gateway, the console and embedded members all write through the KV service, and so through here.
  */
+import { NOSPACE } from '@kontiki/cluster';
 import { type PutRequestView, rpc } from '@kontiki/proto';
 import { checkDelete, checkPut, checkTxn } from '@kontiki/rules';
 import { toLatin1 } from '@kontiki/std';
 import { putsOf } from '../apply/puts-of.js';
 import { costOfKey, costOfLease, costOfPut, costOfTxn } from '../apply/quota.js';
 import type { Waiter } from '../apply/waiter.js';
+import { ServerError } from '../errors.js';
 import type { Parts } from '../member-parts.js';
 import { checkCopiedValues, checkDeletes, checkLeaseGrant, checkMemory, copiesSeveralValues } from './check-memory.js';
 import { checkSpace } from './check-space.js';
+import { checkPutsAfterDeletes, hasOnlyNestedPuts, mayHaveEtcdUpTo, withRevisionChecks } from './mixed-cluster.js';
 import type { QuotaGate } from './quotas/quota-gate.js';
 import type { WriteCall } from './write-call.js';
 
-type Member = Parts<'consensus' | 'store' | 'quota' | 'autopilot' | 'memory' | 'leases'>;
+type Member = Parts<'consensus' | 'store' | 'quota' | 'autopilot' | 'memory' | 'leases' | 'membership' | 'alarms'>;
 type Operation = 'put' | 'txn';
 
 export interface WriteAdmissionOptions {
@@ -42,7 +47,7 @@ export class WriteAdmission {
     this.#quotas = quotas;
   }
 
-  /** For the fast paths: a valid request whose only write is `put`. */
+  /** For the fast paths: a valid request in canonical form, whose only write is `put`. */
   encodedPut(operation: Operation, put: PutRequestView, call: WriteCall, waiter: Waiter): void {
     const member = this.#member;
     const { keyStart, keyEnd } = put;
@@ -65,9 +70,11 @@ export class WriteAdmission {
   txn(request: rpc.TxnRequest, call: WriteCall, waiter: Waiter): void {
     this.#checkRoom(request);
     checkTxn(request, this.#maxTxnOps);
+    checkPutsAfterDeletes(request);
     checkDeletes(this.#member, request);
-    if (!copiesSeveralValues(request)) return this.#submit('txn', request, call, waiter);
-    checkCopiedValues(this.#member, request)
+    if (!copiesSeveralValues(request) && !this.#mayEvadeAlarm(request))
+      return this.#submit('txn', request, call, waiter);
+    this.#checkAgainstState(request)
       .then(() => (call.cancelled ? undefined : this.#submit('txn', request, call, waiter)))
       .catch((error: unknown) => waiter.failed(error));
   }
@@ -75,7 +82,18 @@ export class WriteAdmission {
   deleteRange(request: rpc.DeleteRangeRequest, call: WriteCall, waiter: Waiter): void {
     checkDelete(request);
     checkDeletes(this.#member, request);
-    this.#member.consensus.submit('deleteRange', call.message, waiter, call.by);
+    this.#member.consensus.submit('deleteRange', rpc.DeleteRangeRequest.encode(request).finish(), waiter, call.by);
+  }
+
+  #mayEvadeAlarm(request: rpc.TxnRequest): boolean {
+    return hasOnlyNestedPuts(request) && mayHaveEtcdUpTo(5, this.#member.membership);
+  }
+
+  async #checkAgainstState(request: rpc.TxnRequest): Promise<void> {
+    if (copiesSeveralValues(request)) await checkCopiedValues(this.#member, request);
+    if (!this.#mayEvadeAlarm(request)) return;
+    await this.#member.consensus.readBarrier();
+    if (this.#member.alarms.has(NOSPACE)) throw new ServerError('NoSpace');
   }
 
   #checkRoom(request: rpc.PutRequest | rpc.TxnRequest): void {
@@ -86,11 +104,20 @@ export class WriteAdmission {
   #submit(operation: Operation, request: rpc.PutRequest | rpc.TxnRequest, call: WriteCall, waiter: Waiter): void {
     const admitted = this.#quotas?.any ? this.#quotas.tryWrite(request, call, waiter) : waiter;
     if (admitted === undefined) void this.#submitLater(operation, call, waiter);
-    else this.#member.consensus.submit(operation, call.message, admitted, call.by);
+    else this.#propose(request, call, admitted);
+  }
+
+  #propose(request: rpc.PutRequest | rpc.TxnRequest, { by }: WriteCall, admitted: Waiter): void {
+    const { consensus, membership } = this.#member;
+    if ('key' in request) return consensus.submit('put', rpc.PutRequest.encode(request).finish(), admitted, by);
+    const { txn, waiter } = mayHaveEtcdUpTo(6, membership)
+      ? withRevisionChecks(request, admitted)
+      : { txn: request, waiter: admitted };
+    consensus.submit('txn', rpc.TxnRequest.encode(txn).finish(), waiter, by);
   }
 
   async #submitLater(operation: Operation, call: WriteCall, waiter: Waiter): Promise<void> {
-    const { store, consensus, memory } = this.#member;
+    const { store, memory } = this.#member;
     let admitted = waiter;
     try {
       // The transport's limits for requests are shared by all prefixes.
@@ -101,7 +128,7 @@ export class WriteAdmission {
       while (store.paused !== undefined) await store.paused;
       this.#checkRoom(request);
       if (!('key' in request)) checkDeletes({ store, memory }, request);
-      consensus.submit(operation, call.message, admitted, call.by);
+      this.#propose(request, call, admitted);
     } catch (error) {
       admitted.failed(error);
     }

@@ -170,7 +170,7 @@ export class Consensus {
   }
 
   /**
-   * Proposes an operation as the client encoded it. The caller must have checked it.
+   * Proposes an encoded operation. The caller must have checked it, and it must have the form that our encoder writes.
    * @param body  copied before this returns
    * @param by    the authenticated caller
    */

@@ -138,7 +138,7 @@ export class Proposer {
   }
 
   /**
-   * Proposes an operation as the client encoded it. The bytes are copied. `waiter` gets the result of {@link propose}.
+   * Proposes an encoded operation. The bytes are copied. `waiter` gets the result of {@link propose}.
    */
   submit(operation: EncodedOperation, body: Uint8Array, waiter: Waiter, by: Identity | undefined): void {
     if (this.#isOverloaded()) waiter.failed(new ServerError('RequestTooManyRequests'));

@@ -7,7 +7,6 @@ import {
   memberId,
   type Sha1,
 } from '@kontiki/cluster';
-import { parseUrls } from '@kontiki/daemon/flags';
 import type { RaftDriver } from '@kontiki/raft';
 import { type Clock, pause } from '@kontiki/std';
 import type { MembersReply } from '../apply/cluster.js';
@@ -18,6 +17,7 @@ import type { Proposer } from '../consensus/propose.js';
 import { type Condition, ServerError } from '../errors.js';
 import type { MemberChangeMetrics } from '../observability/server-metrics.js';
 import { type Candidacies, DEFAULT_PRIORITY } from './candidacy.js';
+import { checkPeerUrls, normalizePeerUrls } from './peer-urls.js';
 import { type ClusterView, HEALTHY_MS, riskOfAdding, riskOfPromoting, riskOfRemoving } from './reconfiguration.js';
 
 /** Connections to other members. */
@@ -81,7 +81,7 @@ export class MembershipChanges {
     authorize?: () => Promise<void>,
   ): Promise<{ member: Member; members: readonly Member[] }> {
     const { sha1, clock, membership } = this.#options;
-    const urls = checkedUrls(peerUrls);
+    const urls = normalizePeerUrls(peerUrls);
     this.#checkRisk(riskOfAdding(isLearner, await this.#workingView()));
     await authorize?.();
     const id = memberId(urls, String(Math.floor(clock.now() / MS)), sha1);
@@ -104,9 +104,9 @@ export class MembershipChanges {
     return this.#change({ kind: 'remove', id });
   }
 
-  /** @throws ServerError MemberNotFound, PeerURLExist */
-  update(id: bigint, peerUrls: readonly string[]): Promise<readonly Member[]> {
-    return this.#change({ kind: 'update', id, peerUrls });
+  /** @throws ServerError MemberBadURLs, MemberNotFound, PeerURLExist */
+  async update(id: bigint, peerUrls: readonly string[]): Promise<readonly Member[]> {
+    return this.#change({ kind: 'update', id, peerUrls: checkPeerUrls(peerUrls) });
   }
 
   /**
@@ -307,11 +307,4 @@ export class MembershipChanges {
       isHealthy: (id) => clock.monotonic() - (links.activeSince(id) ?? Number.POSITIVE_INFINITY) >= HEALTHY_MS,
     };
   }
-}
-
-/** @returns the URLs as they are stored: normalized and sorted. @throws ServerError MemberBadURLs */
-function checkedUrls(peerUrls: readonly string[]): readonly string[] {
-  const parsed = parseUrls(peerUrls.join(','));
-  if ('problem' in parsed || parsed.value.length === 0) throw new ServerError('MemberBadURLs');
-  return parsed.value.map(({ text }) => text);
 }

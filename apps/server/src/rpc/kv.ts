@@ -34,7 +34,7 @@ export interface KvOptions extends WriteAdmissionOptions {
 }
 
 export function kvService(
-  member: Parts<'consensus' | 'store' | 'auth' | 'quota' | 'autopilot' | 'memory' | 'leases'>,
+  member: Parts<'consensus' | 'store' | 'auth' | 'quota' | 'autopilot' | 'memory' | 'leases' | 'membership' | 'alarms'>,
   options: KvOptions,
 ): Service {
   const headers = new HeaderField(member.consensus);

@@ -4,6 +4,7 @@ import { BinaryWriter, errors, rpc } from '@kontiki/proto';
 import { SnapshotResponseTag } from '@kontiki/proto/tags';
 import { header } from '@kontiki/rules';
 import { type Clock, EMPTY, formatDuration, type Logger, Semaphore } from '@kontiki/std';
+import { checkAlarm } from '../admission/mixed-cluster.js';
 import { ServerError } from '../errors.js';
 import type { Parts } from '../member-parts.js';
 import { Downgrades } from '../membership/downgrades.js';
@@ -75,6 +76,7 @@ export function maintenanceService(
     });
   return service(rpc.MaintenanceDefinition, {
     async alarm(request, call) {
+      checkAlarm(request);
       const reply = await member.consensus.alarm(request, call);
       return { ...reply, header: header(member.consensus, reply.header?.revision) };
     },

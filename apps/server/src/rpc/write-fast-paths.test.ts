@@ -16,6 +16,7 @@ function world(room: number) {
       memberId: 7n,
       submit: (operation: string, body: Uint8Array) => done.push([operation, [...body]]),
     },
+    membership: { clusterVersion: '3.7.0' },
     autopilot: { notify: () => done.push('alarm') },
     quota: { isDiskFull: () => false, admits: (cost: number) => done.push(`${cost} bytes`) > 0 && cost < room },
   } as unknown as MemberParts;

@@ -1,6 +1,6 @@
 /**
  * Log entries of puts, deletes and transactions, encoded without copying the request into a message. The
- * bytes are those of an `InternalRaftRequest` with one operation, as the client encoded it, and a header with an id
+ * bytes are those of an `InternalRaftRequest` with one operation, as the caller encoded it, and a header with an id
  * and, if authentication is enabled, the proposer.
  *
  * ```text

@@ -4,7 +4,7 @@ import type { Difference, Outcomes, Uses } from './compare.js';
 import { histories } from './generate.js';
 import { authHistories } from './generate-auth.js';
 import { refusedOnce } from './known-auth-differences.js';
-import { knownDifferences, referenceEnds, referenceGivesUp } from './known-differences.js';
+import { knownDifferences, referenceGivesUp } from './known-differences.js';
 import type { History, Operation } from './operation.js';
 import { type Pair, PairKeeper, type PairOptions } from './pair.js';
 import { areInSameState, type Played, replayHistory } from './replay-history.js';
@@ -88,7 +88,7 @@ class Session {
   readonly #options: DifftestOptions;
   readonly #keeper: PairKeeper;
   readonly #uses: Uses = new Map(
-    [...knownDifferences, referenceEnds, referenceGivesUp, refusedOnce, revokedWatches].map(({ name }) => [name, 0]),
+    [...knownDifferences, referenceGivesUp, refusedOnce, revokedWatches].map(({ name }) => [name, 0]),
   );
   readonly #outcomes: Outcomes = new Map();
   readonly #startedAt = performance.now();

@@ -228,29 +228,6 @@ export const knownDifferences: readonly KnownDifference[] = [
   ...authExceptions,
 ];
 
-/** What etcd 3.5 and etcd 3.7 print when a put of a transaction lacks its key. */
-const PANICS_IN_TXN = [
-  /unexpected error during txn with writes/,
-  /index out of range \[0\] with length 0.*\/txn\.put\(/s,
-];
-
-/**
- * A known crash of the reference server. etcd checks the puts of a transaction before its first change, against the
- * store only. If the transaction itself deletes a key that a put with ignore_value or ignore_lease needs, etcd panics
- * half-way, and again at every restart. Kontiki rejects the whole transaction.
- */
-export const referenceEnds: {
-  readonly name: string;
-  excuses(operation: Operation, log: string, right: Answer): boolean;
-} = {
-  name: 'etcd-panics-in-txn',
-  excuses: (operation, log, right) =>
-    operation.kind === 'txn' &&
-    PANICS_IN_TXN.some((panic) => panic.test(log)) &&
-    right.status === 3 &&
-    right.details === 'etcdserver: key not found',
-};
-
 /**
  * On an overloaded machine etcd can time out with a request that is still applied or dropped: the run cannot continue.
  */

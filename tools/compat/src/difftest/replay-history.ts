@@ -5,7 +5,7 @@ import { compareAnswers, type Difference, type Outcomes, treeOf, type Uses } fro
 import { compareWatches } from './compare-watches.js';
 import { refusedOnce } from './known-auth-differences.js';
 import type { Circumstances } from './known-difference.js';
-import { referenceEnds, referenceGivesUp } from './known-differences.js';
+import { referenceGivesUp } from './known-differences.js';
 import type { History, Operation, Range } from './operation.js';
 import type { Pair } from './pair.js';
 import { endRevokedWatches, revokedWatches } from './revoked-watches.js';
@@ -174,9 +174,6 @@ class Run {
     if ([...lefts, ...rights].some((answer) => answer.status === unavailable)) await sleep(200);
     const died = this.#pair.sides.find((side) => !side.alive);
     if (died !== undefined) {
-      if (died === left && referenceEnds.excuses(operation, died.server.log(64_000), rights[0]!)) {
-        return this.#giveUp(referenceEnds.name);
-      }
       return { what: `${died.server.kind} ended`, mismatches: [], left: died.server.log(4_000) };
     }
     if (lefts.some(referenceGivesUp.excuses)) return this.#giveUp(referenceGivesUp.name);
@@ -197,7 +194,7 @@ class Run {
     return changesRights(operation) && lefts[0]?.status === 0 ? this.#endLostWatches() : undefined;
   }
 
-  /** The reference server has crashed in the known way. */
+  /** The run cannot continue, for a known reason. */
   #giveUp(exception: string): undefined {
     this.#count(exception);
     this.#ended = true;

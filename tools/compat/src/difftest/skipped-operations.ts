@@ -1,8 +1,8 @@
-import type { Operation, Txn } from './operation.js';
+import type { Operation, Txn, TxnOperation } from './operation.js';
 import { TEST_ADMIN } from './tokens.js';
 
 /**
- * Operations that are skipped because etcd 3.5 would behave differently, after which the states of the servers would
+ * Operations that are skipped because etcd would behave differently, after which the states of the servers would
  * differ.
  */
 export class SkippedOperations {
@@ -16,6 +16,10 @@ export class SkippedOperations {
     if (operation.kind === 'alarm' && operation.alarm === 1 && operation.action === 1) this.#noSpace = true;
     // Whether permissions cover an empty range depends on the other permissions, and is random in etcd.
     if (operation.by !== undefined && operation.by !== TEST_ADMIN && holdsNoKey(operation)) return true;
+    // etcd removes the user's password, and Kontiki refuses the request.
+    if (operation.kind === 'changePassword') return operation.password === '';
+    // etcd crashes if that branch runs, so Kontiki refuses the transaction.
+    if (operation.kind === 'txn' && deletesAndCopies(operation)) return true;
     // etcd 3.5 does not count puts of nested transactions against the quota: without space it accepts what 3.6 rejects.
     if (operation.kind === 'txn') return this.#noSpace && putsOnlyNested(operation);
     return operation.kind === 'grantPermission' && this.#isGrantedBesideOthers(operation);
@@ -40,6 +44,19 @@ function holdsNoKey(part: unknown): boolean {
   const { key, end } = part as { readonly key?: unknown; readonly end?: unknown };
   if (typeof key === 'string' && typeof end === 'string' && end > '\0' && end <= key) return true;
   return Object.values(part).some(holdsNoKey);
+}
+
+/** Whether a transaction deletes all keys from some key on, and has a put that needs the previous state of such a key. */
+function deletesAndCopies(txn: Txn): boolean {
+  const all = operationsOf(txn);
+  const starts = all.flatMap((each) => (each.kind === 'delete' && each.end === '\0' ? [each.key] : []));
+  return all.some(
+    (each) => each.kind === 'put' && (each.ignoreValue || each.ignoreLease) && starts.some((key) => key <= each.key),
+  );
+}
+
+function operationsOf({ success, failure }: Txn): readonly TxnOperation[] {
+  return [...success, ...failure].flatMap((each) => (each.kind === 'txn' ? operationsOf(each) : [each]));
 }
 
 function putsOnlyNested(txn: Txn): boolean {
