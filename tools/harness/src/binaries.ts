@@ -101,6 +101,12 @@ export function findKontiki(env: NodeJS.ProcessEnv = process.env): string | unde
   return existsSync(main) ? main : undefined;
 }
 
+/** Finds the `main.js` of Kontiki 0.5.0 that `tools/setup/install-release.sh` built. */
+export function findEarlierKontiki(): string | undefined {
+  const installed = join(repositoryRoot, '.setup', 'release');
+  return existsSync(join(installed, '.pins')) ? join(installed, 'dist', 'main.js') : undefined;
+}
+
 /**
  * The folder with kube-apiserver, kube-controller-manager, kube-scheduler and kubectl: `KONTIKI_KUBERNETES`, or that of
  * `tools/setup/install-kubernetes.sh`. Not PATH, whose kubectl may be a wrapper for somebody's real cluster.

@@ -7,6 +7,7 @@ export { integerArgument, serverKindArgument } from './arguments.js';
 export { Authority, type CertificateOptions, type Identity } from './authority.js';
 export {
   type EtcdRelease,
+  findEarlierKontiki,
   findEtcd,
   findEtcdctl,
   findEtcdOf,

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 /** The optional programs of the tests: what they are, their place in `.setup`, and the script that installs them. */
 const PROGRAMS: readonly (readonly [what: string, path: string, script: string])[] = [
   ['etcd', 'etcd', 'etcd'],
+  ['an earlier release of Kontiki', 'release', 'release'],
   ['Kubernetes', 'kubernetes/bin', 'kubernetes'],
   ['Helm', 'helm/bin', 'helm'],
   ['Prometheus, nginx and the Python clients', 'programs/python', 'programs'],
