@@ -1,0 +1,171 @@
+/** Damages a mixed cluster as Kontiki 0.5.0 could, and repairs it as the guide for moving in and the advisories say. */
+import { execFile } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { delimiter, dirname, join } from 'node:path';
+import { promisify } from 'node:util';
+import {
+  Cluster,
+  type ClusterMember,
+  findEarlierKontiki,
+  findEtcdctl,
+  findEtcdOf,
+  findKontiki,
+  type MemberSettings,
+  ok,
+  repositoryRoot,
+  until,
+} from '@kontiki-tools/harness';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { encode, type Message } from './mixed-writes/encodings.js';
+import { stateOf } from './mixed-writes/member-state.js';
+
+const [earlier, etcd, etcdctl] = [findEarlierKontiki(), findEtcdOf('3.5'), findEtcdctl()];
+const pages = ['docs/guides/move-in-from-etcd.md', 'ADVISORIES.md'].map((path) =>
+  readFileSync(join(repositoryRoot, path), 'utf8'),
+);
+const blockWith = (text: string): string =>
+  pages
+    .join('')
+    .split(/```\w*\n/)
+    .find((block) => block.includes(text))!;
+const bytes = (text: string): Uint8Array => Buffer.from(text);
+
+describe.skipIf([earlier, etcd, etcdctl, findKontiki()].includes(undefined))('Kontiki 0.5.0 beside etcd 3.5', () => {
+  let cluster: Cluster;
+
+  beforeAll(async () => {
+    cluster = await Cluster.start({
+      size: 3,
+      kind: 'etcd',
+      etcd,
+      isDirect: true,
+      flags: ['--bcrypt-cost=4', '--strict-reconfig-check=false'],
+      settingsOf: (index) => (index === 0 ? { kind: 'kontiki', kontiki: earlier! } : {}),
+    });
+  });
+
+  afterAll(() => cluster?.dispose());
+
+  const member = (name: string): ClusterMember => cluster.member(name);
+  const keysOf = async ({ client }: ClusterMember) => (await stateOf(client)).keys.map(({ key }) => key).join();
+  const send = (name: string, method: string, message: Message) =>
+    member(name).client.raw.unary(
+      `/etcdserverpb.${method}`,
+      encode(message, (limit) => Number(limit === 2)),
+    );
+
+  async function shell(commands: string): Promise<string> {
+    const env = {
+      PATH: [dirname(etcdctl!), join(repositoryRoot, 'bin'), process.env['PATH']].join(delimiter),
+      ETCDCTL_ENDPOINTS: cluster.members.map(({ endpoint }) => endpoint).join(),
+      ETCDCTL_COMMAND_TIMEOUT: '30s',
+    };
+    return (await promisify(execFile)('bash', ['-eo', 'pipefail', '-c', commands], { env })).stdout;
+  }
+
+  /** The number of different hashes or checksums that a block of the guide prints. */
+  async function variantsOf(text: 'endpoint hashkv' | 'access_of()'): Promise<number> {
+    for (const each of cluster.members) await keysOf(each);
+    const lines = (await shell(blockWith(text))).trim().split('\n');
+    expect(lines).toHaveLength(cluster.members.length);
+    return new Set(lines.map((line) => line.split(' ')[1])).size;
+  }
+
+  /** Starts another program on the member's data. */
+  async function restart(name: string, settings: MemberSettings): Promise<void> {
+    const { id, ports, peerUrl, process } = member(name);
+    await member(name).stop();
+    const own = { ...settings, name, ports, directory: process.directory };
+    const next = await cluster.create('existing', () => `${name}=${peerUrl}`, own);
+    next.id = id;
+    next.launch();
+    await cluster.waitHealthy();
+  }
+
+  async function lead(name: string): Promise<void> {
+    await until(async () => {
+      const leader = await cluster.waitForLeader();
+      return leader.name === name || void (await leader.client.maintenance.moveLeader({ targetID: member(name).id! }));
+    });
+  }
+
+  /** Adds an etcd member with an empty directory. */
+  async function addEtcd(): Promise<ClusterMember> {
+    const added = await cluster.add(member('m1'), { learner: true });
+    await cluster.promote(member('m1'), added);
+    await cluster.waitHealthy();
+    return added;
+  }
+
+  it('a member that is stuck on an entry of etcd starts after the upgrade', async () => {
+    await lead('m2');
+    for (const key of 'abcd') await ok(member('m1').client.kv.put({ key: bytes(key) }));
+    await ok(member('m1').client.auth.userAdd({ name: 'ann', password: 'secret' }));
+    await ok(member('m1').client.auth.userChangePassword({ name: 'ann', password: '' }));
+    expect(
+      await send('m1', 'KV/DeleteRange', [
+        [1, 'b'],
+        [2, ''],
+      ]),
+    ).toMatchObject({ code: 0 });
+    await send('m2', 'Auth/UserChangePassword', [
+      [1, 'ann'],
+      [3, 'not base64!'],
+    ]);
+    await send('m2', 'Auth/UserAdd', [
+      [1, 'j\xf6rg'],
+      [2, 'secret'],
+    ]);
+    await until(() => member('m1').crash !== undefined);
+    await restart('m1', { kind: 'kontiki' });
+    const [own, other] = [await stateOf(member('m1').client), await stateOf(member('m2').client)];
+    expect(Object.keys(own.users)).toEqual(['ann', 'j\xf6rg']);
+    expect(own).toMatchObject({ users: other.users, authRevision: other.authRevision });
+    expect(await send('m2', 'Auth/UserDelete', [[1, 'j\xf6rg']])).toMatchObject({ code: 0 });
+  });
+
+  it('the comparison finds a permission that only etcd has kept, and revoking it is the repair', async () => {
+    const grant = (type: string) => `etcdctl role grant-permission team ${type}`;
+    await shell(`etcdctl role add team; ${grant('readwrite app')}; ${grant('readwrite app --prefix')}`);
+    await shell(grant('readwrite app --prefix'));
+    expect(await variantsOf('access_of()')).toBe(1);
+    await shell(grant('read app --prefix'));
+    expect(await variantsOf('access_of()')).toBe(2);
+    await shell(`etcdctl role revoke-permission team app --prefix; ${grant('read app --prefix')}`);
+    expect(await variantsOf('access_of()')).toBe(1);
+  });
+
+  it('the comparison finds lost keys, which a new etcd member loses again if it replays the log', async () => {
+    expect(await variantsOf('endpoint hashkv')).toBe(2);
+    expect([await keysOf(member('m1')), await keysOf(member('m2'))]).toEqual(['a,c,d', 'a']);
+    await lead('m1');
+    const added = await addEtcd();
+    expect(await keysOf(added)).toBe('a');
+    await cluster.remove(member('m1'), added);
+  });
+
+  it('a new etcd member gets the right data from a leader whose log is shortened', async () => {
+    const steps = blockWith('--snapshot-count=1 ').split('\n');
+    await restart('m1', { kind: 'kontiki', flags: steps[1]!.match(/--\S+/g)! });
+    await shell(steps.slice(2).join('\n'));
+    expect((await cluster.waitHealthy()).name).toBe('m1');
+    for (const wrong of ['m2', 'm3']) {
+      await lead('m1');
+      expect(await keysOf(await addEtcd())).toBe('a,c,d');
+      await cluster.remove(member('m1'), member(wrong));
+    }
+    expect([await variantsOf('endpoint hashkv'), await variantsOf('access_of()')]).toEqual([1, 1]);
+  });
+
+  it('the advisory finds the user whose password became empty, until it is set again', async () => {
+    const { auth } = member('m1').client;
+    for (const name of ['root', 'bob "b"']) await ok(auth.userAdd({ name, password: 'secret' }));
+    await ok(auth.userGrantRole({ user: 'root', role: 'root' }));
+    await ok(auth.authEnable({}));
+    const asRoot = `export ETCDCTL_USER=root:secret ETCDCTL_ENDPOINTS=${member('m1').endpoint}\n`;
+    const search = asRoot + blockWith('empty password: ').replace(/^url=.*/, `url=${member('m1').process.clientUrl}`);
+    expect(await shell(search)).toBe('empty password: ann\n');
+    await shell(`${asRoot}echo new | kontikictl user passwd ann --interactive=false`);
+    expect(await shell(search)).toBe('');
+  });
+});
