@@ -48,7 +48,7 @@ function answer(...bytes: Buffer[]): {
   return { status, message: body, handled };
 }
 
-describe('is handled once, after the complete request', () => {
+describe('is handled once, after the first complete message', () => {
   const whole = message('a message');
   it.each<[shape: string, bytes: Buffer[], text: string]>([
     ['in one frame', [last(whole)], 'a message'],

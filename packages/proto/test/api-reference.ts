@@ -107,13 +107,13 @@ with etcd. These differences remain:
 - \`RangeStream\` divides a range into messages of about 1 MiB. etcd divides it by a growing number of keys.
 - A refused \`Observe\` ends with its error. etcd ends it with the status OK.
 - Trailers of a request, and a request without \`:authority\`, are accepted.
-- A flood of frames closes the connection, for example more than 100 SETTINGS frames in 10 seconds. A connection that has
-  had no call for an hour is closed with GOAWAY.
+- A flood of frames closes the connection, for example more than 100 SETTINGS frames in 10 seconds. A connection that
+  has had no call for an hour is closed with GOAWAY.
 
 With \`--grpc-engine=grpc-js\`, Node's HTTP/2 decides what a client may send:
 
-- It ignores DATA after a reset, but closes the connection after most other violations of HTTP/2. Examples are DATA after
-  the end of a request, a frame on an unused stream, and an invalid setting.
+- It ignores DATA after a reset, but closes the connection after most other violations of HTTP/2. Examples are DATA
+  after the end of a request, a frame on an unused stream, and an invalid setting.
 - It resets a call that has a wrong \`content-length\`, a header of HTTP/1 connections, or no \`:scheme\` or \`:authority\`.
   On Node 24, such a call closes its connection.
 - Responses also have the headers \`date\` and \`grpc-encoding: identity\`.`;
