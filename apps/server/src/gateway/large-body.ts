@@ -1,10 +1,12 @@
 import { RpcError } from '@kontiki/daemon/grpc';
-import { JsonTranscoder } from '@kontiki/proto/json';
+import { JsonLength, JsonTranscoder } from '@kontiki/proto/json';
 import { type Clock, copy, EMPTY, pause, Semaphore } from '@kontiki/std';
-import type { LargeResponse } from '../reads/large-response.js';
+import { type LargeResponse, MAX_MEASURED_BYTES } from '../reads/large-response.js';
 
 /** Its conversion blocks the event loop for about a millisecond, and its JSON is a young object for V8. */
 const CHUNK_BYTES = 64 * 1024;
+/** Computing the length of the JSON takes at most this part of the time of the conversion, and makes no garbage. */
+const MEASURING_COST = 1 / 16;
 /** So many responses are read at a time. The others hold no buffer. */
 const MAX_READS = 8;
 /** The conversion may make garbage of the free memory in this time. Several collections fit into it. */
@@ -12,6 +14,14 @@ const FILL_MS = 1000;
 const MAX_PAUSE_MS = 30;
 /** Unlike `Buffer.from`, it uses no shared slab, which a chunk that waits for its client would keep in memory. */
 const UTF8 = new TextEncoder();
+
+/** One reading of a response. */
+interface Pass {
+  /** The part of a turn that a byte takes. */
+  readonly cost: number;
+  /** The bytes that it does not use are passed again, with more. */
+  take(bytes: Uint8Array): { readonly text: string; readonly usedBytes: number };
+}
 
 export interface JsonConverterOptions {
   readonly maxChunkBytes?: number;
@@ -53,9 +63,30 @@ export class JsonConverter {
    * @param streamBytes  what a stream has got before; absent for a unary call
    * @throws RpcError if the call fails meanwhile: the body is incomplete
    */
-  async *chunks(type: string, response: LargeResponse, streamBytes?: number): AsyncGenerator<Uint8Array> {
-    let sentBytes = streamBytes ?? 0;
+  chunks(type: string, response: LargeResponse, streamBytes?: number): AsyncGenerator<Uint8Array> {
     const transcoder = new JsonTranscoder(type, response.byteLength);
+    return this.#run({ cost: 1, take: (bytes) => transcoder.convert(bytes) }, response, streamBytes);
+  }
+
+  /**
+   * The length of all {@link chunks}, which an HTTP chunk and a WebSocket frame begin with. Unless the response knows it,
+   * it is read an extra time, so that its JSON is never in memory.
+   * @returns `undefined` if the response is too long for that
+   * @throws RpcError if the call fails meanwhile
+   */
+  async measure(type: string, response: LargeResponse, streamBytes?: number): Promise<number | undefined> {
+    if (response.jsonBytes !== undefined || response.byteLength > MAX_MEASURED_BYTES) return response.jsonBytes;
+    const preview = response.preview();
+    if (preview === undefined) return undefined;
+    const length = new JsonLength(type, response.byteLength);
+    const pass: Pass = { cost: MEASURING_COST, take: (bytes) => ({ text: '', usedBytes: length.add(bytes) }) };
+    // It yields nothing, so this reads to the end.
+    await this.#run(pass, preview, streamBytes).next();
+    return length.jsonBytes;
+  }
+
+  async *#run(pass: Pass, response: LargeResponse, streamBytes: number | undefined): AsyncGenerator<Uint8Array> {
+    let sentBytes = streamBytes ?? 0;
     /** What was read, and could not be converted yet. */
     let rest: Uint8Array = EMPTY;
     const convertNext = async (): Promise<Uint8Array | undefined> => {
@@ -66,9 +97,9 @@ export class JsonConverter {
       const length = rest.length + (await read(response, buffer.subarray(rest.length)));
       if (length === rest.length) return undefined;
       // The scheduler of the reads does not count the conversion.
-      await this.turnFor(length);
-      sentBytes += length;
-      const { text, usedBytes } = transcoder.convert(buffer.subarray(0, length));
+      await this.turnFor(length * pass.cost);
+      sentBytes += length * pass.cost;
+      const { text, usedBytes } = pass.take(buffer.subarray(0, length));
       rest = copy(buffer.subarray(usedBytes, length));
       if (buffer.length === this.#chunkBytes) this.#freeBuffers.push(buffer);
       return UTF8.encode(text);
