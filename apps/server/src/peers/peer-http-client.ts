@@ -182,7 +182,8 @@ function targetOf(text: string, path: string): DialOptions {
   return requestTarget(url, path);
 }
 
-function neverSent(error: PeerRequestError): boolean {
+/** Whether the request has failed before there was a connection. */
+export function neverSent(error: PeerRequestError): boolean {
   return error.cause === undefined ? error.code === 'REMOTE_UNREACHABLE' : NOT_CONNECTED.has(codeOf(error.cause) ?? '');
 }
 

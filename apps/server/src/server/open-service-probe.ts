@@ -2,16 +2,16 @@ import type { Member } from '@kontiki/cluster';
 import { createDialer, type SecureDialer } from '@kontiki/rafthttp';
 import { systemClock } from '@kontiki/std/node';
 import { PeerHttpClient } from '../peers/peer-http-client.js';
-import { probeService } from '../peers/service-probe.js';
+import { ServiceProbe } from '../peers/service-probe.js';
 import type { ServerTls } from './server-tls.js';
 import type { StartContext } from './start-context.js';
 
 /**
- * Connects {@link probeService} to the network. The certificates of client addresses are not verified, because no flag
+ * Connects a {@link ServiceProbe} to the network. The certificates of client addresses are not verified, because no flag
  * names their CA. The request holds no secret, and a forged response affects only a member that cannot serve.
  */
 export function openServiceProbe(
-  { options, onStop }: StartContext,
+  { options, logger, onStop }: StartContext,
   { client, peer }: ServerTls,
 ): (member: Member) => Promise<boolean> {
   const open = (secure: SecureDialer | undefined): PeerHttpClient => {
@@ -19,10 +19,12 @@ export function openServiceProbe(
     onStop(async () => http.close());
     return http;
   };
-  const probe = {
-    toClientUrls: open(client && { connect: (target) => client.connect(target, { verifyServers: false }) }),
+  const probe = new ServiceProbe({
+    toClientUrls: open(client && { connect: (target) => client.probe(target) }),
     toPeerUrls: open(peer),
     ownClientUrls: options.advertise.clientUrls,
-  };
-  return (member) => probeService(member, probe);
+    clock: systemClock,
+    logger: logger.named('server'),
+  });
+  return (member) => probe.servesClients(member);
 }

@@ -318,6 +318,29 @@ describe('a dialled server', () => {
     },
   );
 
+  it.each([
+    [['server', 'client'], 'server'],
+    [['server'], undefined],
+  ] as const)(
+    'that is probed gets a certificate with the usages %j only if a client may use it',
+    async (usages, name) => {
+      install(await authority.issue({ ...THIS_SIDE, usages }));
+      const { handshaker } = await TestListener.open();
+      const other = createTlsServer({
+        ...(await authority.issue(THIS_SIDE)),
+        requestCert: true,
+        rejectUnauthorized: false,
+      });
+      cleanups.push(() => other.close());
+      await once(other.listen(0, '127.0.0.1'), 'listening');
+      const socket = handshaker.probe({ port: (other.address() as { readonly port: number }).port, host: '127.0.0.1' });
+      cleanups.push(() => socket.destroy());
+      const [accepted] = (await once(other, 'secureConnection')) as [TLSSocket];
+      accepted.on('error', () => {});
+      expect(accepted.getPeerCertificate().subject?.CN).toBe(name);
+    },
+  );
+
   it('must have an allowed name and a certificate that is not revoked', async () => {
     const only = (name: string) =>
       ({ allowedNames: { kind: 'common name', names: [name] }, checkAddress: false, identifiesUsers: true }) as const;

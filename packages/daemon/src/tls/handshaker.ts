@@ -1,4 +1,4 @@
-import type { X509Certificate } from 'node:crypto';
+import { X509Certificate } from 'node:crypto';
 import type { Socket } from 'node:net';
 import {
   type ConnectionOptions,
@@ -13,7 +13,7 @@ import type { Clock, Logger } from '@kontiki/std';
 import { explainTlsRefusal, systemResolver } from '@kontiki/std/node';
 import { remoteAddressOf, unmapped } from '../address/remote-address.js';
 import { keyIdOf, PeerCertificate, presentedWith } from './certificate.js';
-import type { Purpose } from './certificate-fields.js';
+import { type Purpose, readFields } from './certificate-fields.js';
 import { findRevoked, identityOf, rejectionReason } from './certificate-policy.js';
 import { ChainVerifier } from './chain-verifier.js';
 import { checkPeerAddress, type NameService } from './check-peer-address.js';
@@ -49,6 +49,8 @@ export interface HandshakeHandler {
 interface Contexts {
   readonly listen: SecureContext;
   readonly dial: SecureContext;
+  /** Created for the first probe. */
+  probe?: SecureContext;
   /** `undefined` without a CA file. */
   readonly verifier: ChainVerifier | undefined;
 }
@@ -127,16 +129,28 @@ export class TlsHandshaker {
   }
 
   /** `tls.connect`, with the certificate policy applied to the server. */
-  connect(
-    options: ConnectionOptions,
-    { verifyServers }: Pick<TlsHandshakerOptions, 'verifyServers'> = this.#options,
-  ): TLSSocket {
+  connect(options: ConnectionOptions): TLSSocket {
+    return this.#connect(options, this.#contexts.dial, this.#options.verifyServers);
+  }
+
+  /** Like {@link connect}, but accepts any server, and presents no certificate unless its usages allow that of a client. */
+  probe(options: ConnectionOptions): TLSSocket {
+    const { credentials, versions } = this.#options;
+    const { dial } = credentials.current;
+    this.#contexts.probe ??=
+      dial === undefined || readFields(new X509Certificate(dial.cert)).purposes.client
+        ? this.#contexts.dial
+        : createSecureContext({ ca: [], ...contextOptions(undefined, undefined, versions) });
+    return this.#connect(options, this.#contexts.probe, false);
+  }
+
+  #connect(options: ConnectionOptions, secureContext: SecureContext, verifyServers: boolean): TLSSocket {
     // The caller needs its socket now. If the server rejects a certificate that was just replaced, the next attempt succeeds.
     void this.refresh();
     const secure = connect({
       lookup: systemResolver.lookup,
       ...options,
-      secureContext: this.#contexts.dial,
+      secureContext,
       // OpenSSL verifies the chains of public CAs. All else, and the name, is verified below.
       rejectUnauthorized: verifyServers && this.#contexts.verifier === undefined,
       checkServerIdentity: () => undefined,
