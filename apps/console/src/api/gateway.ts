@@ -28,6 +28,9 @@ export const Code = {
 /** The methods that change nothing. */
 const READS = /\/(authenticate|get|leases|list|range|status|timetolive|usage)$/;
 
+/** A member that sends other clients away still serves calls with this header or query parameter. */
+const CONSOLE_MARK = 'kontiki-console';
+
 /** @param path  on the server of the page */
 export type OpenSocket = (path: string, protocols: string[]) => WebSocket;
 
@@ -127,7 +130,10 @@ export class Gateway {
   /** A browser has six connections for the requests of all tabs to a server. WebSockets are not among them. */
   async *#lines(method: string, request: object, signal: AbortSignal, poll?: Poll): AsyncGenerator<string, void> {
     try {
-      const socket = this.#openSocket?.(`/v3/${method}`, this.token === undefined ? [] : ['Bearer', this.token]);
+      const socket = this.#openSocket?.(
+        `/v3/${method}?${CONSOLE_MARK}`,
+        this.token === undefined ? [] : ['Bearer', this.token],
+      );
       if (socket !== undefined) return yield* socketLines(socket, JSON.stringify(request), signal, poll);
     } catch (error) {
       // A proxy before the member may not pass WebSockets.
@@ -145,7 +151,7 @@ export class Gateway {
   }
 
   #post(method: string, request: object, signal?: AbortSignal, accepted: object = {}): Promise<Response> {
-    const headers = { ...this.#credentials(), ...accepted, 'Content-Type': 'application/json' };
+    const headers = { ...this.#credentials(), ...accepted, 'Content-Type': 'application/json', [CONSOLE_MARK]: '1' };
     return this.#request(`/v3/${method}`, {
       method: 'POST',
       headers,

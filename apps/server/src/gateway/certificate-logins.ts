@@ -10,9 +10,10 @@ const REJECTION = textResponse(
  * reject a caller whose certificate would be a login over gRPC, as etcd's gateway does.
  */
 export function withoutCertificateLogins(routes: Routes, isAuthEnabled: () => boolean): Routes {
-  const rejectionOf: HttpHandler['rejectionOf'] = (identity) =>
-    identity !== undefined && isAuthEnabled() ? REJECTION : undefined;
-  const guarded = (handler: HttpHandler): HttpHandler =>
-    Object.assign((request: HttpRequest) => handler(request), handler, { rejectionOf });
+  const guarded = (handler: HttpHandler): HttpHandler => {
+    const rejectionOf: HttpHandler['rejectionOf'] = (request) =>
+      request.identity !== undefined && isAuthEnabled() ? REJECTION : handler.rejectionOf?.(request);
+    return Object.assign((request: HttpRequest) => handler(request), handler, { rejectionOf });
+  };
   return new Map([...routes].map(([path, handler]) => [path, guarded(handler)]));
 }

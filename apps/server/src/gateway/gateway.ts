@@ -19,6 +19,7 @@ import { encodedChunks, JsonConverter, type JsonConverterOptions } from './large
 import { metadataOf, timeoutMsOf } from './metadata.js';
 import { parseRequests, readNextRequests } from './parse-requests.js';
 import { errorLine, ResponseLines } from './response-lines.js';
+import type { TurnedAwayCalls } from './turned-away-calls.js';
 
 export interface GatewayOptions extends Pick<JsonConverterOptions, 'freeBytes'> {
   /** The methods of the gRPC server by path. They apply the same checks to calls from here. */
@@ -32,10 +33,17 @@ export interface GatewayOptions extends Pick<JsonConverterOptions, 'freeBytes'> 
   /** Whether gRPC clients are authenticated by certificate. The gateway does not support that and rejects such requests. */
   readonly authenticatesByCertificate: () => boolean;
   readonly clock: Clock;
+  /** Absent: all calls are served. */
+  readonly turnedAway?: TurnedAwayCalls;
   /** Must call back when the member begins to shut down. */
   onShutdown?(callback: () => void): void;
   /** See `JsonConverterOptions`. */
   readonly nextIteration?: (callback: () => void) => void;
+}
+
+interface GatewayCall extends CallMetadata {
+  /** Whether it ends when the member leaves its clients to the others. */
+  readonly canBeTurnedAway: boolean;
 }
 
 type Unary = Extract<Method, { kind: 'unary' }>;
@@ -87,7 +95,19 @@ class Gateway {
       GrpcCode.ResourceExhausted,
       `grpc: received message larger than max (JSON of more than ${maxBodyBytes} bytes vs. ${maxReceiveBytes})`,
     );
-    this.handler = readingBody((request) => this.#handle(request), { maxBodyBytes, tooLarge, supportsWebSocket: true });
+    this.handler = readingBody((request) => this.#handle(request), {
+      maxBodyBytes,
+      tooLarge,
+      supportsWebSocket: true,
+      rejectionOf: (request) => this.#rejectionOf(request),
+    });
+  }
+
+  #rejectionOf(request: Pick<HttpRequest, 'path' | 'query' | 'headers'>): HttpResponse | undefined {
+    const { turnedAway } = this.#options;
+    const status = turnedAway?.status;
+    if (status === undefined || !turnedAway?.includes(this.#paths.get(request.path) ?? '', request)) return undefined;
+    return errorResponse(status.code, status.details);
   }
 
   #handle(request: HttpRequest): HttpResponse | Promise<HttpResponse | StreamedHttpResponse> {
@@ -115,13 +135,14 @@ class Gateway {
       return errorResponse(GrpcCode.InvalidArgument, (error as Error).message);
     }
     // Without the certificate of the connection: gateway calls are authenticated by token only (CVE-2018-16886).
-    const call: CallMetadata = {
+    const call: GatewayCall = {
       path,
       peer: request.peer,
       metadata,
       deadlineMs: clock.monotonic() + timeoutMs,
       maxWholeBytes: method.kind === 'unary' ? maxWholeBytes : maxWholeBytes * STREAM_SHARE,
       onRelease: request.releaseBody,
+      canBeTurnedAway: this.#options.turnedAway?.includes(path, request) === true,
     };
     if (method.kind !== 'unary') return this.#callStream(method, call, messages, request);
     const message = (messages.next().value as Uint8Array | undefined) ?? EMPTY_MESSAGE;
@@ -134,7 +155,7 @@ class Gateway {
   /** Neither awaits nor names the message in a closure: a campaign that waits would keep its value in memory. */
   #callUnary(
     method: Unary,
-    metadata: CallMetadata,
+    metadata: GatewayCall,
     message: Uint8Array,
     signal: AbortSignal,
   ): Promise<Outcome | LargeResponse> {
@@ -187,7 +208,7 @@ class Gateway {
 
   async #callStream(
     method: Streaming,
-    metadata: CallMetadata,
+    metadata: GatewayCall,
     messages: IterableIterator<Uint8Array>,
     { more, signal }: HttpRequest,
   ): Promise<HttpResponse | StreamedHttpResponse> {
@@ -218,10 +239,15 @@ class Gateway {
     call.onCancel(() => this.#watches.delete(call));
   }
 
-  /** Calls back once, if the client disconnects or the deadline passes. @returns stops waiting for either */
-  #onCancelled({ deadlineMs }: CallMetadata, signal: AbortSignal, callback: (status: Status) => void): () => void {
-    const { clock } = this.#options;
+  /** Calls back once, if the client disconnects, the deadline passes, or the call is turned away. @returns stops waiting */
+  #onCancelled(
+    { deadlineMs, canBeTurnedAway }: GatewayCall,
+    signal: AbortSignal,
+    callback: (status: Status) => void,
+  ): () => void {
+    const { clock, turnedAway } = this.#options;
     const stop = (): void => {
+      untrack?.();
       signal.removeEventListener('abort', onDisconnected);
       timer?.cancel();
     };
@@ -233,6 +259,7 @@ class Gateway {
     const onDeadline = (): void => end({ code: GrpcCode.DeadlineExceeded, details: 'context deadline exceeded' });
     const timer =
       deadlineMs === Number.POSITIVE_INFINITY ? undefined : clock.after(deadlineMs - clock.monotonic(), onDeadline);
+    const untrack = canBeTurnedAway ? turnedAway?.track(end) : undefined;
     signal.addEventListener('abort', onDisconnected);
     return stop;
   }

@@ -10,7 +10,7 @@ const WAITING_FOR = {
   identity_conflict:
     'its cluster is new and empty, but a listed member has keys of an earlier cluster, so disks may have been lost. Run "kontikictl doctor" to recover those keys. If you have reset the cluster on purpose, stop that member',
   others_serve:
-    'it cannot catch up, or its data is lost or corrupt, so it leaves gRPC clients to the members that serve. Run "kontikictl doctor" for the cause. kontikictl still reaches this member if it is the only endpoint',
+    'it cannot catch up, or its data is lost or corrupt, so it leaves its clients to the members that serve. Run "kontikictl doctor" for the cause. kontikictl still reaches this member if it is the only endpoint',
 } as const;
 
 export type GateState = keyof typeof WAITING_FOR | 'serving';
@@ -111,7 +111,7 @@ export class ClientGate {
     return this.#state;
   }
 
-  /** Whether calls are served. In the state `others_serve`, they arrive only from `kontikictl` and by HTTP/1. */
+  /** Whether calls are served. In the state `others_serve`, they come only from `kontikictl`, the console and other tools of operators. */
   get isOpen(): boolean {
     return this.#state === 'serving' || this.#state === 'others_serve';
   }

@@ -9,6 +9,7 @@ import { clientLimitsOf } from '../config/client-limits.js';
 import { ActivityRecorder } from '../console/activity.js';
 import { consoleRoutes } from '../console/routes.js';
 import { gatewayRoutes, maxJsonBytes } from '../gateway/gateway.js';
+import { TurnedAwayCalls } from '../gateway/turned-away-calls.js';
 import { limitsHandler } from '../http/limits.js';
 import { clientRoutes } from '../http/routes.js';
 import type { PreloadedModules } from '../member/preload.js';
@@ -65,6 +66,7 @@ export function serveClients(
       corsOrigins,
       authenticatesByCertificate: () => member.auth.enabled,
       clock: systemClock,
+      turnedAway: new TurnedAwayCalls(gate),
       onShutdown: (callback) => frontends.add(async () => callback()),
       nextIteration: (callback) => void setImmediate(callback),
     });

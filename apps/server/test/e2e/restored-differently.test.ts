@@ -108,8 +108,9 @@ it.for(['of unknown origin', 'of an earlier restore'])(
     for (const server of members) expect(await logs(server, /another cluster identity.*"remote-keys":\d/)).toBe(true);
     expect(await logs(old, /"state":"others_serve"/)).toBe(true);
     const body = JSON.stringify({ key: btoa('key'), serializable: true });
-    const response = await fetch(`${old.clientUrl}/v3/kv/range`, { method: 'POST', body });
-    expect(await response.text()).toContain(btoa('mistake'));
+    const read = (headers = {}) => fetch(`${old.clientUrl}/v3/kv/range`, { method: 'POST', body, headers });
+    expect((await read()).status).toBe(503);
+    expect(await (await read({ 'Kontiki-Console': '1' })).text()).toContain(btoa('mistake'));
     for (const server of restored) expect(await ctl(server, 'get', 'key', '--print-value-only')).toBe('restored\n');
   },
 );

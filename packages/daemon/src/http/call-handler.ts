@@ -29,5 +29,6 @@ async function responseOf(
   { handler, path, query }: Route,
   request: Request,
 ): Promise<HttpResponse | StreamedHttpResponse> {
-  return handler.rejectionOf?.(request.identity) ?? handler({ ...request, path, query });
+  const routed = { ...request, path, query };
+  return handler.rejectionOf?.(routed) ?? handler(routed);
 }

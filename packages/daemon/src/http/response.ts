@@ -40,8 +40,10 @@ export interface HttpHandler {
   /** The response to a longer body, if it is not the server's. */
   readonly tooLarge?: HttpResponse;
   readonly supportsWebSocket?: true;
-  /** The response for a caller that the handler must not be called for. Such a caller gets no WebSocket either. */
-  readonly rejectionOf?: (identity: string | undefined) => HttpResponse | undefined;
+  /** The response to a request that the handler must not be called for. Such a request opens no WebSocket either. */
+  readonly rejectionOf?: (
+    request: Pick<HttpRequest, 'path' | 'query' | 'headers' | 'identity'>,
+  ) => HttpResponse | undefined;
 }
 
 /** Handlers by path. A path that ends in a slash matches everything below it that has no handler of its own. */
@@ -67,7 +69,7 @@ export const NOT_FOUND: HttpResponse = textResponse(404, '404 page not found');
 /** Creates a handler that gets the request body. */
 export function readingBody(
   handler: (request: HttpRequest) => HttpResponse | Promise<HttpResponse | StreamedHttpResponse>,
-  more: Pick<HttpHandler, 'maxBodyBytes' | 'tooLarge' | 'supportsWebSocket'> = {},
+  more: Pick<HttpHandler, 'maxBodyBytes' | 'tooLarge' | 'supportsWebSocket' | 'rejectionOf'> = {},
 ): HttpHandler {
   return Object.assign((request: HttpRequest) => handler(request), { readsBody: true, ...more } as const);
 }

@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import { type HttpHandler, type HttpResponse, NOT_FOUND, type Routes, TEXT } from './response.js';
+import { type HttpHandler, type HttpRequest, type HttpResponse, NOT_FOUND, type Routes, TEXT } from './response.js';
 
 /** The handler of a request, and the part of the URL it gets. */
 export interface Route {
@@ -44,10 +44,16 @@ export function findRoute(routes: Routes, method: string, url: string): Route | 
   return handler === undefined ? NOT_FOUND : { handler, path: decoded(path), query: new URLSearchParams(search) };
 }
 
-export function acceptsWebSocket(routes: Routes, url: string, identity: string | undefined): boolean {
-  const path = parseTarget(url)?.path;
-  const handler = path === undefined ? undefined : handlerOf(routes, routeNameOf(path));
-  return handler?.supportsWebSocket === true && handler.rejectionOf?.(identity) === undefined;
+export function acceptsWebSocket(
+  routes: Routes,
+  url: string,
+  caller: Pick<HttpRequest, 'headers' | 'identity'>,
+): boolean {
+  const target = parseTarget(url);
+  if (target === undefined) return false;
+  const handler = handlerOf(routes, routeNameOf(target.path));
+  const request = { ...caller, path: decoded(target.path), query: new URLSearchParams(target.search) };
+  return handler?.supportsWebSocket === true && handler.rejectionOf?.(request) === undefined;
 }
 
 /** The handler of the path itself, else of the longest prefix that ends in a slash. */

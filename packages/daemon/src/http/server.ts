@@ -241,7 +241,10 @@ export class HttpServer {
   #opensWebSocket(request: IncomingMessage): boolean {
     return (
       request.headers.upgrade?.toLowerCase() === 'websocket' &&
-      acceptsWebSocket(this.#options.routes, request.url ?? '', this.#sockets.get(request.socket)?.identity) &&
+      acceptsWebSocket(this.#options.routes, request.url ?? '', {
+        headers: request.headers,
+        identity: this.#sockets.get(request.socket)?.identity,
+      }) &&
       this.#isAdmitted(request)
     );
   }
