@@ -18,6 +18,7 @@ import { CandidateTurns } from './candidate-turns.js';
 import { clusterService } from './cluster.js';
 import type { Methods } from './delegated-calls.js';
 import { electionService } from './election.js';
+import { warnOfFutureWatchers } from './future-watchers.js';
 import { healthService, ServingStatus } from './health.js';
 import { kvService } from './kv.js';
 import { leaseService } from './lease.js';
@@ -48,6 +49,8 @@ export interface ServiceDependencies {
   /** Number of unary calls that wait for their response. */
   openCalls(): number;
   hasInvalidCertificateFiles(): boolean;
+  /** See `WatchServiceOptions`. */
+  onStop(callback: () => void): void;
   readonly metrics: Pick<ServerMetrics, 'service' | 'watch' | 'lease' | 'onScrape'>;
 }
 
@@ -82,12 +85,13 @@ export function createServices(
     }),
     watchService(member, {
       plans,
+      onStop: dependencies.onStop,
       pacing: dependencies.pacing,
       progressNotifyMs: options.tuning.watchProgressNotifyIntervalMs,
       fragmentBytes: options.limits.maxRequestBytes + RPC_OVERHEAD_BYTES,
       clock,
       random,
-      ...watchAdmission(member, users),
+      ...watchAdmission(member, users, warnOfFutureWatchers(member, logger)),
       streams: metrics.watch.streams,
       events: metrics.watch.events,
       sendSeconds: metrics.watch.sendSeconds,

@@ -11,6 +11,7 @@ const FREE_WATCHERS = { count: 1000, keyBytes: 1024 };
 export function watchAdmission(
   { store, memory, holdings }: Parts<'store' | 'memory' | 'holdings'>,
   users: UserGate,
+  onFutureStart: (startRevision: number, remote: string) => void,
 ): Pick<WatchStreamsOptions, 'refusal' | 'accounting'> {
   const attributed = new WeakSet<WatchStream>();
   const userOf = (stream: WatchStream): string | undefined =>
@@ -24,7 +25,8 @@ export function watchAdmission(
       return memory?.limitsClients ? lackOfMemory(memory).message : undefined;
     },
     accounting: {
-      opened(watcher, stream, { key, rangeEnd }) {
+      opened(watcher, stream, { key, rangeEnd, startRevision }) {
+        if (startRevision > store.revision + 1) onFutureStart(startRevision, (stream as StreamCall<never, never>).peer);
         const user = userOf(stream);
         if (user === undefined) return;
         holdings.addWatcher(watcher, user, key.length + rangeEnd.length);

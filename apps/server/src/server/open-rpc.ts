@@ -43,7 +43,7 @@ export interface Rpc {
 
 /** Creates the gRPC services. */
 export function openRpc(
-  { options, logger, metrics, onStopped }: StartContext,
+  { options, logger, metrics, onStop, onStopped }: StartContext,
   { clock, random, nextIteration, tracing, limits, createGrpcEngine }: MemberPorts,
   member: LocalMember,
   gate: ClientGate,
@@ -62,6 +62,7 @@ export function openRpc(
   const shares = sharesOf(options.limits.memoryBudgetBytes);
   const services = createServices(member, options, {
     hasInvalidCertificateFiles,
+    onStop: (callback) => onStop(async () => callback()),
     clock,
     scheduler,
     plans: new PlanSender({

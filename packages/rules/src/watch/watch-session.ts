@@ -219,6 +219,18 @@ export class WatchSession implements WatchConsumer {
     this.#respondControl({ watchId: NO_WATCHER, header: header(this.#source) });
   }
 
+  /** Sends a progress notification to each synced watcher that has asked for them, even if it has had events lately. */
+  notifyProgress(): void {
+    for (const [id, watcher] of this.#watchers) {
+      if (this.#options.watchIds.has(watcher, PROGRESS)) this.#notifyIfSynced(id, watcher);
+    }
+  }
+
+  #notifyIfSynced(id: WatchId, watcher: number): void {
+    if (this.#storeWatchers.isSynced(watcher))
+      this.#respondControl({ watchId: BigInt(id), header: header(this.#source) });
+  }
+
   /** Starts the timer of the stream with its first watcher that requested progress. Jitter spreads the timers of many streams. */
   #startProgress(): void {
     if (this.#progressTimer !== undefined) return;
@@ -229,9 +241,7 @@ export class WatchSession implements WatchConsumer {
       const startedMs = clock.monotonic();
       for (const [id, watcher] of this.#watchers) {
         if (!watchIds.has(watcher, PROGRESS)) continue;
-        if (!watchIds.has(watcher, ACTIVE) && this.#storeWatchers.isSynced(watcher)) {
-          this.#respondControl({ watchId: BigInt(id), header: header(this.#source) });
-        }
+        if (!watchIds.has(watcher, ACTIVE)) this.#notifyIfSynced(id, watcher);
         watchIds.clearFlag(watcher, ACTIVE);
       }
       sendSeconds?.progress.observe((clock.monotonic() - startedMs) / 1000);

@@ -35,6 +35,14 @@ export class WatchStreams {
     });
   }
 
+  /**
+   * Sends a progress notification to each synced watcher that has asked for them. Call it before the streams are closed:
+   * the client of a quiet watcher then resumes at the current revision, instead of one that may be compacted.
+   */
+  notifyProgress(): void {
+    for (const session of this.#sessions) session.notifyProgress();
+  }
+
   /** Serves a stream until the client disconnects; a half-close does not end it. Rejects with the error that ends it earlier. */
   async serve(stream: WatchStream): Promise<void> {
     const session = new WatchSession(this.#source, this.#options, stream);

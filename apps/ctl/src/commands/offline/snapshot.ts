@@ -1,8 +1,13 @@
 import { type RestoreOptions, restoreSnapshot, snapshotStatus } from '@kontiki/datadir/offline';
 import type { Invocation, Run } from '../../command-line/command.js';
 import { badArguments, Exit, ExitCode } from '../../exit.js';
+import { hintText } from '../../explain.js';
 import { fetchSnapshot } from '../storage/snapshot-object.js';
 import { type OfflineOptions, offlinePrinter, runOffline } from './run-offline.js';
+
+const REVISION_HINT =
+  'clients that have watched the old cluster may wait for a revision that this one has not reached, and miss changes. ' +
+  'Restart them, or restore every member with --bump-revision 1000000000 --mark-compacted.';
 
 export const status: Run = async (invocation) => {
   const [file, ...more] = invocation.args;
@@ -15,7 +20,7 @@ export const status: Run = async (invocation) => {
 };
 
 export const restore: Run = async (invocation) => {
-  const { args, flags } = invocation;
+  const { args, flags, host } = invocation;
   const [file, ...more] = args;
   if (file === undefined || more.length > 0) throw badArguments('snapshot restore requires exactly one argument');
   const bumpRevision = flags.number('bump-revision');
@@ -35,6 +40,7 @@ export const restore: Run = async (invocation) => {
     });
   // etcdutl opens this file at once.
   await runOffline(invocation, 'restore', restored, (reason) => reason.replace(/^stat (?=.*no such file)/, 'open '));
+  if (host.stderr.isTerminal && !flags.isSet('bump-revision')) host.stderr.write(hintText(REVISION_HINT, host.name));
 };
 
 /** The values of `newMemberFlags`. */

@@ -10,7 +10,7 @@ export type Choose = (limit: number) => number;
 const [VARINT, FIXED64, BYTES, START_GROUP, END_GROUP, FIXED32] = [0, 1, 2, 3, 4, 5];
 const UNKNOWN = 77;
 
-export function varint(value: number | bigint | boolean, padding = 0): Buffer {
+function varint(value: number | bigint | boolean, padding = 0): Buffer {
   const bytes: number[] = [];
   for (let rest = BigInt.asUintN(64, BigInt(value)); rest > 0n || bytes.length === 0; rest >>= 7n) {
     bytes.push(Number(rest & 0x7fn));
