@@ -85,8 +85,9 @@ describe.each(['plaintext', 'TLS'])('with %s', (security) => {
     await expectWhole(request('/v3/election/leader', { name: btoa('e') }), leader);
     await expectWhole(request('/v3/election/observe', { name: btoa('e') }), { result: leader });
 
-    for (const letter of 'äö') await ok(client.auth.roleAdd({ name: `"\n${letter.repeat(300_000)}` }));
-    await expectWhole(request('/v3/auth/role/list', {}), { roles: { length: 2 } });
+    const roles = Array.from({ length: 40 }, (_, i) => `${i}"\n${'ä'.repeat(15_000)}`);
+    await Promise.all(roles.map((name) => ok(client.auth.roleAdd({ name }))));
+    await expectWhole(request('/v3/auth/role/list', {}), { roles: { length: roles.length } });
   });
 
   it('clients that stop reading inside a message hold little memory and delay nobody', async () => {
