@@ -1,0 +1,32 @@
+import { rmSync } from 'node:fs';
+import { Client, ok, ServerProcess } from '@kontiki-tools/harness';
+import { expect, it, onTestFinished } from 'vitest';
+import { runInProcess } from '../in-process.js';
+
+it('snapshot restore mentions --bump-revision on a terminal, and with it an old watcher is told to read again', async () => {
+  const server = await ServerProcess.start({ kind: 'kontiki' });
+  onTestFinished(() => server.dispose());
+  const file = `${server.directory}/snapshot.db`;
+  expect(await runInProcess([`--endpoints=${server.endpoint}`, 'snapshot', 'save', file])).toMatchObject({ code: 0 });
+  await server.stop();
+  const hintOf = async (flags: readonly string[], columns?: number): Promise<string | undefined> => {
+    rmSync(server.dataDirectory, { recursive: true });
+    const words = ['snapshot', 'restore', file, `--data-dir=${server.dataDirectory}`, ...flags];
+    const { code, stderr } = await runInProcess(words, columns === undefined ? {} : { columns });
+    expect(code).toBe(0);
+    return /^Hint: (.*)$/m.exec(stderr)?.[1];
+  };
+  expect(await hintOf([])).toBeUndefined();
+  const flags = /--bump-revision .*(?=\.$)/.exec((await hintOf([], 120))!)![0].split(' ');
+  expect(await hintOf(flags, 120)).toBeUndefined();
+
+  await server.startAgain();
+  const client = new Client(server.endpoint);
+  onTestFinished(() => client.close());
+  const { header } = await ok(client.kv.range({ key: Buffer.from('key') }));
+  let compactRevision = 0;
+  client
+    .watch((response) => (compactRevision = response.compactRevision))
+    .send({ requestUnion: { $case: 'createRequest', value: { key: Buffer.from('key'), startRevision: 50_000 } } });
+  await expect.poll(() => compactRevision).toBe(header!.revision);
+});
