@@ -31,6 +31,7 @@ export function checkPeerUrls(peerUrls: readonly string[]): readonly string[] {
 }
 
 function isValidInGo(url: string): boolean {
+  if (/^unixs?:(?!\/\/)/.test(url)) return !INVALID_IN_PATH.test(url);
   const parts = PARTS.exec(url);
   if (parts === null) return false;
   const [, bracketed, host = '', path = ''] = parts;

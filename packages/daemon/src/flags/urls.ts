@@ -58,7 +58,8 @@ function parseUrl(text: string): Parsed<EndpointUrl> {
     return { problem: `URL address does not have the form "host:port": ${text}` };
   }
   if (path !== '') return { problem: `URL must not contain a path: ${text}` };
-  const host = address[1] ?? address[2]!;
+  // etcd accepts the zone of an IPv6 address only after an escaped percent sign.
+  const host = address[1]?.replace(/%25(?=.)/, '%') ?? address[2]!;
   return { value: { kind: 'tcp', scheme: scheme as 'http' | 'https', host, port, text: `${scheme}://${authority}` } };
 }
 
