@@ -26,7 +26,7 @@ export interface RecoverOptions {
 export interface RestoreOptions extends Omit<RecoverOptions, 'dryRun'> {
   /** The path of a file of `saveSnapshot`. */
   readonly snapshot: string;
-  /** The name with which the member is going to be started. Default ''. */
+  /** The name with which the member is going to be started. A snapshot does not contain it. Default ''. */
   readonly cluster?: string;
 }
 

@@ -63,6 +63,21 @@ it('a new cluster begins with a saved snapshot, but not with a damaged one or in
   expect(three.node.metrics().clusterId).not.toBe(node.metrics().clusterId);
 });
 
+it.each(['restoreRaftNode', 'recoverRaftNode'] as const)("the manual's %s keeps a cluster's name", async (call) => {
+  const options = { peers: cluster.peersOf(1), cluster: 'shop' };
+  const { node } = await cluster.start(1n, options);
+  await node.propose(encode('a'));
+  await node.saveSnapshot(cluster.path('saved'));
+  await cluster.stop(1n);
+  if (call === 'restoreRaftNode') await cluster.wipe(1n);
+  const page = await readFile(new URL('../../docs/recovery.md', import.meta.url), 'utf8');
+  const code = new RegExp(`^await (${call}.*)`, 'm').exec(page)![1]!.replace("'/backups/monday'", 'snapshot');
+  const run = new Function(call, 'directory', 'snapshot', `return ${code}`);
+  await run({ restoreRaftNode, recoverRaftNode }[call], cluster.path(1n), cluster.path('saved'));
+  const again = await cluster.start(1n, options);
+  expect(await again.node.read(() => again.list.words)).toEqual(['a']);
+});
+
 it('unknown options change nothing', async () => {
   const { node } = await cluster.start(1n, { peers: cluster.peersOf(1) });
   await node.propose(encode('a'));
