@@ -31,7 +31,7 @@ catalogs:
       specifier: 3.1.0
       version: 3.1.0
     '@smithy/core':
-      specifier: 3.43.3
+      specifier: ^3.43.2
       version: 3.43.3
     '@types/cli-progress':
       specifier: 3.11.6

@@ -16,7 +16,8 @@ catalog:
   # This and asn1js are peers of the dependencies of @peculiar/x509. With an exact version, their next release would conflict.
   "@peculiar/asn1-schema": ^3.1.0
   "@peculiar/x509": 3.1.0
-  "@smithy/core": 3.43.3
+  # The range that @aws-sdk/client-s3 declares. With an exact version, npm installs a newer copy for each part of the SDK.
+  "@smithy/core": ^3.43.2
   "@types/cli-progress": 3.11.6
   "@types/cross-spawn": 6.0.6
   "@types/node": 20.19.43

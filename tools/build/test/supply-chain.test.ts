@@ -92,6 +92,15 @@ describe('at run time', () => {
     );
   });
 
+  // With a narrower range, npm installs a newer copy for each package of the SDK.
+  it('@smithy/core has the range that the AWS SDK declares', () => {
+    const rangeIn = (folder: string): string =>
+      JSON.parse(readFileSync(join(root, folder, 'package.json'), 'utf8')).dependencies['@smithy/core'];
+    const { catalog } = parse(readFileSync(join(root, 'pnpm-workspace.yaml'), 'utf8'));
+    const declared = rangeIn('apps/ctl/node_modules/@aws-sdk/client-s3');
+    expect([catalog['@smithy/core'], rangeIn('.')]).toEqual([declared, declared]);
+  });
+
   // Yarn does not install peer dependencies by itself.
   it.each(publishedPackages())(
     '$folder depends on every peer that its dependencies require',
