@@ -39,9 +39,17 @@ export function checkOptions<Options>(options: unknown, kinds: KindsOf<Options>,
       'transport' in kinds && OF_GRPC_JS.has(name)
         ? 'createClient of @kontiki/client/grpc-js has it'
         : `the options here are ${Object.keys(kinds).join(', ')}`;
-    const option = describe(of === '' ? name : `${of}.${name}`);
-    warnOnce('KONTIKI_UNKNOWN_OPTION', `@kontiki/client ignores the option ${option}: ${remedy}`);
+    warnOfIgnored(of === '' ? name : `${of}.${name}`, remedy);
   }
+}
+
+export function warnOfIgnored(option: string, remedy: string): void {
+  warnOnce('KONTIKI_UNKNOWN_OPTION', `@kontiki/client ignores the option ${describe(option)}: ${remedy}`);
+}
+
+/** Warns of the options in an argument that a function does not have. Other values may come from `map` or `then`. */
+export function warnOfSurplus(argument: unknown, remedy: string): void {
+  if (isObject(argument)) for (const name of Object.keys(argument)) warnOfIgnored(name, remedy);
 }
 
 const OF_GRPC_JS: ReadonlySet<string> = new Set(['credentials', 'interceptors', 'channelOptions']);

@@ -1,5 +1,6 @@
 import { errors } from '@kontiki/proto';
 import type { Clock, Random } from '@kontiki/std';
+import { addAbortListener, removeAbortListener } from './abort-listeners.js';
 import { type KindsOf, SIGNAL } from './arguments.js';
 import {
   atDeadline,
@@ -207,14 +208,14 @@ export class CallExecutor {
       const end = (error?: EtcdError): void => {
         timer.cancel();
         this.#sleepers.delete(end);
-        signal?.removeEventListener('abort', abort);
+        removeAbortListener(signal, abort);
         if (error === undefined) resolve();
         else reject(error);
       };
       const abort = (): void => end(canceled(signal!));
       const timer = this.options.clock.after(delayMs, end);
       this.#sleepers.add(end);
-      signal?.addEventListener('abort', abort, { once: true });
+      addAbortListener(signal, abort);
     });
   }
 

@@ -1,3 +1,4 @@
+import { addAbortListener, removeAbortListener } from './abort-listeners.js';
 import { EtcdError } from './errors.js';
 
 /** The error of a call whose signal has aborted. */
@@ -11,7 +12,7 @@ export function unlessAborted<T>(promise: Promise<T>, signal: AbortSignal | unde
   if (signal.aborted) return Promise.reject(canceled(signal));
   return new Promise((resolve, reject) => {
     const abort = (): void => reject(canceled(signal));
-    signal.addEventListener('abort', abort, { once: true });
-    promise.then(resolve, reject).finally(() => signal.removeEventListener('abort', abort));
+    addAbortListener(signal, abort);
+    promise.then(resolve, reject).finally(() => removeAbortListener(signal, abort));
   });
 }

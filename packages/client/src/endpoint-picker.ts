@@ -1,4 +1,5 @@
 import type { Clock } from '@kontiki/std';
+import { addAbortListener, removeAbortListener } from './abort-listeners.js';
 import { toFailure } from './call-errors.js';
 import type { EndpointPool, PooledEndpoint } from './endpoint-pool.js';
 import type { HungEndpoints } from './hung-endpoints.js';
@@ -99,16 +100,14 @@ export class EndpointPicker {
   #firstOf(handshakes: Iterable<Promise<Picked>>, limitMs: number, signal?: AbortSignal): Promise<Picked | undefined> {
     return new Promise((resolve) => {
       if (signal?.aborted) return resolve(undefined);
-      // Many calls may share the signal, and Node warns of more than ten listeners.
-      const own = signal && AbortSignal.any([signal]);
       const end = (picked?: Picked): void => {
         timer.cancel();
-        own?.removeEventListener('abort', giveUp);
+        removeAbortListener(signal, giveUp);
         resolve(picked);
       };
       const giveUp = (): void => end();
       const timer = this.#clock.after(Math.max(limitMs, 0), giveUp);
-      own?.addEventListener('abort', giveUp);
+      addAbortListener(signal, giveUp);
       void Promise.race(handshakes).then(end);
     });
   }

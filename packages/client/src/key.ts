@@ -1,6 +1,6 @@
 import type { BinaryWriter } from '@kontiki/proto';
 import { concat, equals, prefixEnd } from '@kontiki/std';
-import { BYTES, check, invalid, isObject, type Kind } from './arguments.js';
+import { BYTES, check, invalid, isObject, type Kind, warnOfIgnored } from './arguments.js';
 import { EtcdError } from './errors.js';
 
 /** Strings are UTF-8 on the wire. */
@@ -21,6 +21,8 @@ const NO_END: Uint8Array = Uint8Array.of(0);
 
 /** An empty range, also for servers. */
 const NOTHING: WireRange = { key: Uint8Array.of(1), end: Uint8Array.of(1) };
+
+const MISPLACED_OPTION = 'this range has only prefix, or start and end. Pass options in the argument after it';
 
 const KEY: Kind = { ...BYTES, description: `${BYTES.description} with at least one character` };
 const RANGE: Kind = {
@@ -44,6 +46,13 @@ export function isRange(target: Target): target is Range {
 /** @throws EtcdError `INVALID_ARGUMENT` for a single key */
 export function checkRange(target: Range): void {
   if (!RANGE.accepts(target)) throw invalid('range', target, RANGE);
+}
+
+/** The range in an object that also has other properties, such as the options of a list. */
+export function rangeOf(query: Range): Range {
+  const { prefix, start, end } = query as { readonly prefix?: Key; readonly start: Key; readonly end: Key };
+  checkRange(query);
+  return prefix === undefined ? { start, end } : { prefix };
 }
 
 /** `key` and `range_end` of a request: `end` is undefined for a single key, and one zero byte for no end. */
@@ -97,13 +106,16 @@ export class KeyPrefix<K extends Key = Key> {
     else writer.tag(tag).bytes(this.full(key));
   }
 
-  /** @throws EtcdError `INVALID_ARGUMENT` */
+  /** Warns of options inside a range. @throws EtcdError `INVALID_ARGUMENT` */
   span(target: Target): WireRange {
     if (!isRange(target)) {
       this.check(target);
       return { key: this.full(target), end: undefined };
     }
     checkRange(target);
+    for (const name of Object.keys(target)) {
+      if (name !== 'prefix' && name !== 'start' && name !== 'end') warnOfIgnored(name, MISPLACED_OPTION);
+    }
     if ('prefix' in target && target.prefix !== undefined) {
       check('prefix', target.prefix, BYTES);
       const key = this.full(target.prefix);

@@ -1,3 +1,5 @@
+import { addAbortListener, removeAbortListener } from './abort-listeners.js';
+
 /** An AbortController that follows several signals. Must be unlinked, because they keep a reference to it. */
 export class LinkedAbortController {
   readonly #controller: AbortController = new AbortController();
@@ -7,7 +9,7 @@ export class LinkedAbortController {
     this.#sources = sources.filter((source) => source !== undefined);
     for (const source of this.#sources) {
       if (source.aborted) this.abort(source.reason);
-      else source.addEventListener('abort', this.#follow);
+      else addAbortListener(source, this.#follow);
     }
   }
 
@@ -22,8 +24,8 @@ export class LinkedAbortController {
 
   /** Stops following the other signals. */
   unlink(): void {
-    for (const source of this.#sources) source.removeEventListener('abort', this.#follow);
+    for (const source of this.#sources) removeAbortListener(source, this.#follow);
   }
 
-  readonly #follow = (event: Event): void => this.abort((event.target as AbortSignal).reason);
+  readonly #follow = (source: AbortSignal): void => this.abort(source.reason);
 }

@@ -9,6 +9,8 @@ import { type Context, type Probe, SUBJECTS } from './subjects.js';
 
 /** Subjects without a caller who could receive an error. They must report their retries. */
 const BACKGROUND = ['configuration', 'grpcResolver', 'register', 'discover with recover'];
+/** Subjects that promise every event, or use the server's Election service, and so continue from their last revision. */
+const READS_HISTORY = /\((replica|watch|kontikictl .*)\)/;
 
 interface Running {
   readonly title: string;
@@ -73,9 +75,15 @@ it.each(EVENTS)('after %s, each recipe and command works or has ended with an er
   await cluster.time.clock.advance(5_000);
   expect(subjects.flatMap(({ errors }) => errors)).toEqual([]);
 
+  const { revision } = await cluster.wait(stage.root.put('other', ''));
+  stage.proxy.created.length = 0;
   await cluster.time.until(run(stage), event, 600_000);
   // Long enough for a lease to expire that is no longer renewed.
   await cluster.time.clock.advance(55_000);
+  // A restored cluster has lower revisions.
+  const old = stage.proxy.created.filter(({ startRevision }) => startRevision > 0 && startRevision <= revision);
+  const oldKeys = old.map(({ key }) => key).filter((key) => event !== 'restore' && !READS_HISTORY.test(key));
+  expect.soft(oldKeys, 'watches of old history').toEqual([]);
   for (const { title, probe } of subjects) {
     if (probe.change === undefined) continue;
     if (title !== 'schedule')

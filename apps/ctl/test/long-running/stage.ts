@@ -3,6 +3,7 @@ import { isFile } from '@kontiki/datadir';
 import { type Host, nodeHost, restoreOn } from '@kontiki/datadir/testing';
 import { MemoryFileSystem } from '@kontiki/std/testing';
 import { GrpcChannel, removeTree, SimulatedCluster, startClientProcess } from '@kontiki-tools/sim';
+import { WatchProxy } from './watch-proxy.js';
 
 type Process = ReturnType<typeof startClientProcess>;
 
@@ -24,6 +25,7 @@ export class Stage {
     auth: { username: 'root', password: 'root' },
     timeout: '30s',
   });
+  readonly proxy: WatchProxy = new WatchProxy();
   /** The password that the applications know. */
   password = 'first';
   /** What the callbacks of the applications return. */
@@ -45,7 +47,7 @@ export class Stage {
   addApplication(): Partial<ClientOptions> {
     const process = startClientProcess(this.cluster.simulated.world, `application${this.#applications.length}`);
     this.#applications.push(process);
-    return portsOf(process);
+    return portsOf(process, this.proxy);
   }
 
   async addUser(name: string, password: string): Promise<void> {
@@ -103,7 +105,17 @@ export class Stage {
 }
 
 /** Events that make requests or streams fail. */
-export const OUTAGES = ['password', 'role', 'user', 'compaction', 'restore', 'cut', 'restart'] as const;
+export const OUTAGES = [
+  'password',
+  'role',
+  'user',
+  'compaction',
+  'proxy',
+  'reconnect',
+  'restore',
+  'cut',
+  'restart',
+] as const;
 export type EventName = (typeof OUTAGES)[number] | 'deletion' | 'rival' | 'block' | 'hang';
 
 /** Each event ends with its repair, which is what the client's warning advises. */
@@ -135,15 +147,21 @@ export const EVENTS: readonly (readonly [title: string, name: EventName, run: (s
       await stage.addUser(USER, stage.password);
     },
   ],
+  ['a compaction of revisions that the watches have missed', 'compaction', compactWhileCutOff],
   [
-    'a compaction of revisions that the watches have missed',
-    'compaction',
+    'a compaction behind a proxy that keeps compacted watchers',
+    'proxy',
     (stage) => {
+      stage.proxy.keepsCompacted = true;
+      return compactWhileCutOff(stage);
+    },
+  ],
+  [
+    'a reconnect after writes to other keys',
+    'reconnect',
+    async (stage) => {
+      for (let n = 0; n < 10; n++) await stage.root.put('other', '');
       stage.resetConnections();
-      return stage.whileCutOff(async () => {
-        await stage.root.put('other', '');
-        await stage.root.compact((await stage.root.put('other', '')).revision);
-      });
     },
   ],
   [
@@ -196,7 +214,22 @@ export const EVENTS: readonly (readonly [title: string, name: EventName, run: (s
   ],
 ];
 
-function portsOf(process: Process): Partial<ClientOptions> {
+function compactWhileCutOff(stage: Stage): Promise<void> {
+  stage.resetConnections();
+  return stage.whileCutOff(async () => {
+    await stage.root.put('other', '');
+    await stage.root.compact((await stage.root.put('other', '')).revision);
+  });
+}
+
+function portsOf(process: Process, proxy?: WatchProxy): Partial<ClientOptions> {
   const { clock, random } = process;
-  return { clock, random, transport: ({ address }) => new GrpcChannel(process, `${address.slice(-2)}:2379`) };
+  const transport: ClientOptions['transport'] = ({ address }) => {
+    const channel = new GrpcChannel(process, `${address.slice(-2)}:2379`);
+    const open = channel.stream.bind(channel);
+    const stream: typeof open = (path, options) =>
+      proxy !== undefined && path.endsWith('/Watch') ? proxy.intercept(open(path, options)) : open(path, options);
+    return Object.assign(channel, { stream });
+  };
+  return { clock, random, transport };
 }

@@ -36,7 +36,7 @@ const LEASE_LOST: readonly EventName[] = [...REFUSED, 'restore', 'cut', 'block']
 const KEY_LOST: readonly EventName[] = [...LEASE_LOST, 'deletion'];
 /** A restored cluster still has the lease, and nothing else depends on the history. */
 const NOT_RENEWED: readonly EventName[] = [...REFUSED, 'cut', 'block'];
-const EVENTS_LOST: readonly EventName[] = [...REFUSED, 'restore', 'compaction'];
+const EVENTS_LOST: readonly EventName[] = [...REFUSED, 'restore', 'compaction', 'proxy'];
 
 /** Each subject ends with an error at the listed events, and works after all others. */
 export const SUBJECTS: Readonly<Record<string, readonly [endsAt: readonly EventName[], start: Start]>> = {
@@ -64,7 +64,7 @@ export const SUBJECTS: Readonly<Record<string, readonly [endsAt: readonly EventN
   openSession: [NOT_RENEWED, async (context) => ({ works: (await holding(session)(context)).works })],
   whileLeader: [REFUSED, queued(({ app, name }) => recipes.whileLeader(app, name, () => {}, { ttl }))],
   barrier: [[...REFUSED, 'restore'], blocked(({ app, name }) => recipes.barrier(app, name).wait())],
-  doubleBarrier: [[...KEY_LOST, 'compaction'], doubleBarrier],
+  doubleBarrier: [KEY_LOST, doubleBarrier],
   rateLimiter: [
     [...REFUSED, 'restore'],
     blocked(({ app, name }) => recipes.rateLimiter(app, name, { limit: 1, per: '1h' }).take()),

@@ -1,7 +1,7 @@
 import { auth, rpc } from '@kontiki/proto';
 import { check, checkOptions, checkProperties, type Kind, NAME, oneOf, required, secret, TEXT } from '../arguments.js';
 import { type CallExecutor, REQUEST_OPTIONS, type RequestOptions } from '../call-executor.js';
-import { type Key, KeyPrefix, type Range, type Target } from '../key.js';
+import { type Key, KeyPrefix, type Range, rangeOf, type Target } from '../key.js';
 import { callRead, callWrite } from './invoke.js';
 
 const { methods } = rpc.AuthDefinition;
@@ -148,7 +148,7 @@ export class Roles {
   async grant(name: string, grant: Grant, options?: RequestOptions): Promise<void> {
     check('name', name, NAME);
     checkProperties<{ readonly access: Access }>(grant, { access: required(ACCESS_WORD) }, 'grant');
-    const perm = { permType: TYPES[grant.access], ...spanOf('key' in grant ? grant.key : grant) };
+    const perm = { permType: TYPES[grant.access], ...spanOf('key' in grant ? grant.key : rangeOf(grant)) };
     await callWrite(this.#calls, methods.roleGrantPermission, { name, perm }, options);
   }
 

@@ -1,5 +1,5 @@
 import { BinaryReader, BinaryWriter } from '@kontiki/proto';
-import { COUNT, type KindsOf, POSITIVE } from '../arguments.js';
+import { COUNT, type KindsOf, POSITIVE, warnOfSurplus } from '../arguments.js';
 import { type CallExecutor, type Method, REQUEST_OPTIONS, type RequestOptions } from '../call-executor.js';
 import { isEtcdError } from '../errors.js';
 import { historyChanged } from '../history.js';
@@ -27,6 +27,7 @@ export const RANGE: Method = {
 export const LOCAL_RANGE: Method = { ...RANGE, worksWithoutLeader: true, isLinearizable: false };
 /** A further page, possibly from a member that lags behind the first one. */
 const NEXT_PAGE: Method = { ...LOCAL_RANGE, readsExistingRevision: true };
+const MISPLACED_OPTION = 'pass it to list, as in list({ prefix, signal })';
 
 /** Range, order and format of a list. */
 export interface ListOptions<A extends CodecOrName | undefined = undefined>
@@ -73,6 +74,8 @@ export class List<V, K extends Key> implements AsyncIterable<KeyValue<V, K>> {
 
   /** Page by page. `count` is always that of the whole range. */
   pages(): AsyncGenerator<Page<V, K>, void, undefined> {
+    // biome-ignore lint/complexity/noArguments: a parameter would make the mistake legal in TypeScript.
+    warnOfSurplus(arguments[0], MISPLACED_OPTION);
     return this.#pages();
   }
 
@@ -81,6 +84,8 @@ export class List<V, K extends Key> implements AsyncIterable<KeyValue<V, K>> {
    * meanwhile, the list is read again, unless the caller has specified the revision.
    */
   async all(): Promise<Page<V, K>> {
+    // biome-ignore lint/complexity/noArguments: a parameter would make the mistake legal in TypeScript.
+    warnOfSurplus(arguments[0], MISPLACED_OPTION);
     for (;;) {
       const kvs: KeyValue<V, K>[] = [];
       let whole: Page<V, K> | undefined;

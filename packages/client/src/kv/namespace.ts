@@ -1,4 +1,4 @@
-import { BYTES, check, checkOptions, type Kind, oneOf, required } from '../arguments.js';
+import { BYTES, check, checkOptions, type Kind, oneOf, required, warnOfSurplus } from '../arguments.js';
 import type { Key, KeyPrefix } from '../key.js';
 import { grantLease, type Lease, type LeaseOptions } from '../lease/lease.js';
 import { CODEC, type Codec } from '../typed/codec.js';
@@ -46,6 +46,8 @@ export class Namespace<K extends Key = string> extends Store<string, string | Ui
 
   /** Grants a lease and keeps it alive until it is disposed of. Leases belong to no namespace. */
   lease(options: LeaseOptions): Promise<Lease> {
+    // biome-ignore lint/complexity/noArguments: a parameter would make the mistake legal in TypeScript.
+    warnOfSurplus(arguments[1], 'lease takes all its options in one object, as in lease({ ttl, signal })');
     return grantLease(this.connection.calls, this.connection.leases, options);
   }
 

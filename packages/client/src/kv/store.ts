@@ -1,13 +1,13 @@
 import { BinaryReader, BinaryWriter } from '@kontiki/proto';
 import { RangeRequestTag } from '@kontiki/proto/tags';
 import { warnOnce } from '@kontiki/std';
-import { CHECKED, COUNT, checkOptions, type KindsOf, required } from '../arguments.js';
+import { CHECKED, COUNT, checkOptions, type KindsOf, required, warnOfSurplus } from '../arguments.js';
 import { type Method, REQUEST_OPTIONS, type RequestOptions } from '../call-executor.js';
 import type { Duration } from '../duration.js';
 import { isEtcdError } from '../errors.js';
 import { createProbe, PROBE } from '../history-probe.js';
 import { LEASE, LEASE_OR_KEEP, type LeaseRef } from '../ids.js';
-import { checkRange, type Key, type Range, type Target, type WireRange } from '../key.js';
+import { checkRange, type Key, type Range, rangeOf, type Target, type WireRange } from '../key.js';
 import type { KeyValue } from '../key-value.js';
 import { TTL } from '../lease/lease.js';
 import { Outage } from '../outage.js';
@@ -204,22 +204,28 @@ export class Store<V, In = V, K extends Key = string> {
   list<A extends CodecOrName | undefined = undefined>(query: Range & ListOptions<A>): List<ValueAs<A, V>, K> {
     checkRange(query);
     checkOptions(query, LISTING);
-    return list(this.connection.calls, this.format, this.format.scope.span(query), query);
+    // biome-ignore lint/complexity/noArguments: a parameter would make the mistake legal in TypeScript.
+    warnOfSurplus(arguments[1], 'list takes its options inside the range, as in list({ prefix, limit })');
+    return list(this.connection.calls, this.format, this.format.scope.span(rangeOf(query)), query);
   }
 
   /** Number of keys in a range. */
   async count(query: Range & ReadOptions & RequestOptions): Promise<number> {
     checkRange(query);
     checkOptions(query, COUNTING);
+    // biome-ignore lint/complexity/noArguments: a parameter would make the mistake legal in TypeScript.
+    warnOfSurplus(arguments[1], 'count takes its options inside the range, as in count({ prefix, revision })');
     const writer = new BinaryWriter();
     const { revision, serializable } = query;
-    writeRange(writer, this.format.scope.span(query), { revision, serializable, countOnly: true });
+    writeRange(writer, this.format.scope.span(rangeOf(query)), { revision, serializable, countOnly: true });
     const message = await this.connection.calls.unary(serializable ? LOCAL_RANGE : RANGE, writer.finish(), query);
     return this.format.reader.range(new BinaryReader(message), message.length).count;
   }
 
   /** A transaction: conditions and operations in one revision. */
   txn(): Txn<V, In, K> {
+    // biome-ignore lint/complexity/noArguments: a parameter would make the mistake legal in TypeScript.
+    warnOfSurplus(arguments[0], 'txn takes no options. Pass signal and timeout to commit');
     return new Txn(this.connection.calls, this.format, { conditions: [], success: [], failure: [] });
   }
 
@@ -241,8 +247,10 @@ export class Store<V, In = V, K extends Key = string> {
       );
     };
     const createOutage = (): Outage => new Outage(calls, `follow ${nameOf(span)}`);
+    const values = this.format.as(options.as as A);
+    const keysOnly = options.as === 'none';
     return new Watch(
-      { stream, history: calls.history, span, values: this.format.as(options.as as A), relist, isFuture, createOutage },
+      { stream, history: calls.history, span, values, keysOnly, relist, isFuture, createOutage },
       options,
     );
   }
@@ -254,12 +262,13 @@ export class Store<V, In = V, K extends Key = string> {
   ): Promise<RangeCache<ValueAs<A, V>, K, Name>> {
     checkRange(target);
     checkOptions(options, REPLICA_OPTIONS);
-    const { as, signal, recover } = options;
-    const page = await this.list({ ...target, as, signal }).all();
+    const { as, signal, recover, stateOnly } = options;
+    const page = await this.list({ ...rangeOf(target), as, signal }).all();
     const watch = this.watch(target, {
       as,
       signal,
       recover,
+      stateOnly,
       from: page.revision + 1,
       progress: true,
       onCompacted: 'resync',
@@ -276,7 +285,7 @@ export class Store<V, In = V, K extends Key = string> {
         options,
         requestProgress,
         calls.history,
-        nameOf(this.format.scope.span(target)),
+        nameOf(this.format.scope.span(rangeOf(target))),
       );
     } catch (error) {
       // An index has failed.

@@ -277,3 +277,50 @@ it('the progress of a member that lags behind does not make a watch repeat event
   session.streamClosed();
   expect(session.requests()).toMatchObject([{ kind: 'create', next: 10 }]);
 });
+
+describe('behind a proxy that chooses the ids', () => {
+  const COMPACTION = { ...QUIET, canceled: true, compactRevision: 8, watchId: 0, revision: 0 };
+
+  function withActiveWatch(): WatchSession<string> {
+    const session = new WatchSession<string>();
+    session.add('old', 2);
+    session.requests();
+    session.received({ ...QUIET, created: true, watchId: 0, revision: 9 });
+    return session;
+  }
+
+  it('a compacted watch is canceled before the next one is created', () => {
+    const session = withActiveWatch();
+    expect(session.received(COMPACTION)).toMatchObject({ kind: 'ended' });
+    session.add('new', 10);
+    expect(session.requests()).toMatchObject([{ kind: 'cancel', id: 0 }, { kind: 'create' }]);
+  });
+
+  it('a watch whose request has crossed the report of a compaction is created again', () => {
+    const session = withActiveWatch();
+    session.add('new', 10);
+    session.requests();
+    session.received(COMPACTION);
+    session.requests();
+    expect(session.received({ ...QUIET, created: true, watchId: 1, revision: 10 })).toEqual({ kind: 'none' });
+    expect(session.requests()).toMatchObject([
+      { kind: 'cancel', id: 1 },
+      { kind: 'create', watch: 'new', next: 10 },
+    ]);
+  });
+});
+
+it('thousands of watches are created a part at a time, so that other streams do not wait behind them', () => {
+  const session = new WatchSession<number>();
+  for (let watch = 0; watch < 5_000; watch++) session.add(watch, 0);
+  const created: unknown[] = [];
+  for (let requests = session.requests(); requests.length > 0; requests = session.requests()) {
+    expect(requests.length).toBeLessThan(session.size / 4);
+    for (const request of requests) {
+      if (request.kind !== 'create') continue;
+      created.push(request.watch);
+      session.received({ ...QUIET, created: true, watchId: request.id, revision: 1 });
+    }
+  }
+  expect(created).toEqual(session.watches);
+});

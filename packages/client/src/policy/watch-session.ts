@@ -1,6 +1,7 @@
 import { errors } from '@kontiki/proto';
 import { codeOf } from '../error-table.js';
 import { EtcdError } from '../errors.js';
+import { Fifo } from '../fifo.js';
 import type { WatchHead } from '../wire/watch-response.js';
 import { ProgressRequests, type ProgressState } from './progress-requests.js';
 import { type Failure, outcomeOf } from './retry.js';
@@ -25,6 +26,9 @@ export type WatchUpdate<W> =
   | { readonly kind: 'stream-failed'; readonly failure: Failure }
   | { readonly kind: 'none' };
 
+/** Create requests without a response. Renewals of leases must not queue behind thousands of them. */
+const MAX_REQUESTED = 256;
+
 /**
  * Many watches on one stream that may close at any time. Decides which requests to send, and which watch a response is
  * for.
@@ -35,13 +39,17 @@ export type WatchUpdate<W> =
  *              └──────────────── buffer has room ──────────────┘
  *
  * Invariant: all events before `next` were delivered, and none from `next`. A watch is always created again from
- * `next`, so no event is lost or delivered twice.
+ * `next`, so no event is lost or delivered twice, unless its owner calls {@link skipMissed}.
  */
 export class WatchSession<W> {
   readonly #states: Map<W, WatchState<W>> = new Map();
   readonly #active: Map<number, WatchState<W>> = new Map();
+  /** The watches to create, in order. May also contain some that are no longer pending. */
+  readonly #pending: Fifo<WatchState<W>> = new Fifo();
   /** Servers respond to create requests in order. */
-  #requested: WatchState<W>[] = [];
+  readonly #requested: Fifo<WatchState<W>> = new Fifo();
+  /** Watches that blocked progress notifications when they were created. */
+  readonly #blocking: Set<WatchState<W>> = new Set();
   #idsToCancel: number[] = [];
   #latestId = 0;
   /**
@@ -49,6 +57,11 @@ export class WatchSession<W> {
    * choose their own ids and may respond in another order.
    */
   #serverKeepsIds = false;
+  /**
+   * A compaction was reported while a create request was unanswered. etcd's proxy shares one watcher among all watches
+   * of a range, and keeps a compacted one until all are canceled. A watch that joins it meanwhile never gets a response.
+   */
+  #mayHaveJoinedCompacted = false;
   readonly #progress = new ProgressRequests();
 
   get size(): number {
@@ -66,7 +79,7 @@ export class WatchSession<W> {
 
   /** @param next  the first revision wanted; 0: the one after the latest */
   add(watch: W, next: number): void {
-    this.#states.set(watch, {
+    const state: WatchState<W> = {
       watch,
       next,
       state: 'pending',
@@ -75,26 +88,39 @@ export class WatchSession<W> {
       createdAtRevision: 0,
       blocksProgress: false,
       startsEarlier: false,
-    });
+    };
+    this.#states.set(watch, state);
+    this.#pending.push(state);
   }
 
   remove(watch: W): void {
     const state = this.#states.get(watch);
     if (state === undefined) return;
     this.#states.delete(watch);
-    this.#cancel(state, 'removed');
+    this.#cancel(state);
+    state.state = 'removed';
   }
 
   /** Cancels the watch on the server, because its reader is slow. {@link resume} continues without missing events. */
   pause(watch: W): void {
     const state = this.#states.get(watch);
-    if (state?.state === 'active') this.#cancel(state, 'paused');
+    if (state?.state !== 'active') return;
+    this.#cancel(state);
+    state.state = 'paused';
   }
 
   /** Continues after the last delivered event. */
   resume(watch: W): void {
     const state = this.#states.get(watch);
-    if (state?.state === 'paused') state.state = 'pending';
+    if (state?.state === 'paused') this.#setPending(state);
+  }
+
+  /** After {@link streamClosed}: the watch continues after the latest revision, without the events that it has missed. */
+  skipMissed(watch: W): void {
+    const state = this.#states.get(watch);
+    if (state === undefined) return;
+    state.next = 0;
+    state.startsEarlier = false;
   }
 
   /** Asks the server for a progress notification. */
@@ -104,9 +130,12 @@ export class WatchSession<W> {
 
   /** The next requests are for a new stream. */
   streamClosed(): void {
-    for (const state of this.#states.values()) if (state.state !== 'paused') state.state = 'pending';
+    this.#pending.clear();
+    for (const state of this.#states.values()) if (state.state !== 'paused') this.#setPending(state);
     this.#active.clear();
-    this.#requested = [];
+    this.#requested.clear();
+    this.#blocking.clear();
+    this.#mayHaveJoinedCompacted = false;
     this.#idsToCancel = [];
     this.#progress.streamClosed();
     this.#latestId = 0;
@@ -118,9 +147,9 @@ export class WatchSession<W> {
     if (this.#progress.isPending) this.#restartBlockingWatches();
     const requests: WatchRequest<W>[] = this.#idsToCancel.map((id) => ({ kind: 'cancel', id }));
     this.#idsToCancel = [];
-    for (const state of this.#states.values()) {
+    while (this.#pending.size > 0 && this.#requested.size < (this.#serverKeepsIds ? MAX_REQUESTED : 1)) {
+      const state = this.#pending.shift()!;
       if (state.state !== 'pending') continue;
-      if (!this.#serverKeepsIds && this.#requested.length > 0) break;
       state.state = 'requested';
       state.id = ++this.#latestId;
       this.#requested.push(state);
@@ -128,7 +157,7 @@ export class WatchSession<W> {
       requests.push({ kind: 'create', watch: state.watch, id: state.id, next });
     }
     // Before all watches are created, the server would not respond.
-    if (this.#progress.isPending && this.#active.size > 0 && this.#requested.length === 0) {
+    if (this.#progress.isPending && this.#active.size > 0 && this.#requested.size === 0) {
       this.#progress.requestSent();
       requests.push({ kind: 'progress' });
     }
@@ -158,34 +187,43 @@ export class WatchSession<W> {
   #created(head: WatchHead): WatchUpdate<W> {
     const state = this.#requested.shift();
     if (state === undefined) return NONE;
+    const mayHaveJoinedCompacted = this.#mayHaveJoinedCompacted;
+    this.#mayHaveJoinedCompacted = false;
     if (head.canceled) return state.state === 'removed' ? NONE : this.#canceled(state, head);
     this.#serverKeepsIds ||= state.id === head.watchId;
     state.id = head.watchId;
-    if (state.state === 'removed') {
+    if (state.state === 'removed' || mayHaveJoinedCompacted) {
       this.#idsToCancel.push(state.id);
+      if (state.state !== 'removed') this.#setPending(state);
       return NONE;
     }
     state.state = 'active';
     this.#active.set(state.id, state);
     this.#progress.watchCreated(state, state.next, head.revision);
+    if (state.blocksProgress) this.#blocking.add(state);
     if (state.next === 0) state.next = head.revision + 1;
     return { kind: 'created', watch: state.watch, revision: state.next - 1 };
   }
 
   #canceled(state: WatchState<W>, head: WatchHead): WatchUpdate<W> {
-    this.#active.delete(state.id);
+    // Servers and proxies keep a watcher that they have canceled until the client cancels it too.
+    this.#cancel(state);
+    if (head.compactRevision > 0 && !this.#serverKeepsIds && this.#requested.size > 0) {
+      this.#mayHaveJoinedCompacted = true;
+    }
     if (head.compactRevision > 0 && head.compactRevision <= state.next) {
       // Only the revision before `next` is compacted, which was requested to start earlier.
-      state.state = 'pending';
+      this.#setPending(state);
       return NONE;
     }
     const failure = failureOf(head.reason);
     const outcome = head.compactRevision > 0 ? 'answered' : outcomeOf(failure);
     if (outcome !== 'answered') {
-      state.state = 'pending';
+      this.#setPending(state);
       return { kind: 'stream-failed', failure };
     }
     this.#states.delete(state.watch);
+    state.state = 'removed';
     return { kind: 'ended', watch: state.watch, error: errorOf(head, failure, state.next) };
   }
 
@@ -195,20 +233,26 @@ export class WatchSession<W> {
   }
 
   #restartBlockingWatches(): void {
-    for (const state of this.#active.values()) {
+    for (const state of this.#blocking) {
       if (!state.blocksProgress) continue;
-      this.#cancel(state, 'pending');
+      this.#cancel(state);
+      this.#setPending(state);
       state.startsEarlier = true;
     }
+    this.#blocking.clear();
   }
 
-  #cancel(state: WatchState<W>, next: 'removed' | 'paused' | 'pending'): void {
-    // A requested watch is canceled when the server has created it.
-    if (state.state === 'active') {
-      this.#active.delete(state.id);
-      this.#idsToCancel.push(state.id);
-    }
-    state.state = next;
+  #setPending(state: WatchState<W>): void {
+    state.state = 'pending';
+    this.#pending.push(state);
+  }
+
+  /** Cancels an active watch on the server. A requested one is canceled when the server has created it. */
+  #cancel(state: WatchState<W>): void {
+    if (state.state !== 'active') return;
+    this.#active.delete(state.id);
+    this.#blocking.delete(state);
+    this.#idsToCancel.push(state.id);
   }
 }
 

@@ -1,16 +1,14 @@
 import { checkOptions, POSITIVE, required } from '../arguments.js';
 import type { RequestOptions } from '../call-executor.js';
-import { EtcdError } from '../errors.js';
 import type { LeaseRef } from '../ids.js';
 import type { Namespace } from '../kv/namespace.js';
+import { waitUntilComplete } from './barrier-arrivals.js';
 import { Candidates } from './candidates.js';
 import { HeldKey } from './held-key.js';
 import { checkNamed } from './named.js';
-import { keyGone } from './own-key.js';
 import { ACQUIRE_OPTIONS, type AcquireOptions, acquireInOrder, type QueuedKey } from './queued-key.js';
-import { retryUntilAnswered } from './retry-until-answered.js';
 import { WAIT_OPTIONS, type WaitOptions, withWaitLimit } from './wait-limit.js';
-import { type WaitStrategy, waitUntilFewerThan } from './wait-strategy.js';
+import { waitUntilFewerThan } from './wait-strategy.js';
 
 /** A barrier: callers of `wait` are blocked as long as its key exists. */
 export class Barrier {
@@ -111,30 +109,4 @@ export async function doubleBarrier(
     client,
     name,
   );
-}
-
-/**
- * Waits until all participants exist. Each one counts every event since its own arrival, so all detect the same
- * revision, even if some leave immediately afterwards.
- */
-function waitUntilComplete(parties: number): WaitStrategy {
-  return async (space, { blockers, own, signal }, onMustWait) => {
-    const revision = own.createRevision;
-    const page = await retryUntilAnswered(space.connection.calls, signal, () =>
-      blockers.store.list({ prefix: '', revision, signal }).all(),
-    );
-    const present = new Set(page.kvs.filter((kv) => blockers.has(kv)).map((kv) => blockers.keyOf(kv)));
-    if (present.size > parties) throw new EtcdError('FAILED_PRECONDITION', `there are ${parties} parties already`);
-    if (present.size === parties) return;
-    onMustWait();
-    const changes = blockers.store.watch({ prefix: '' }, { from: revision + 1, as: 'none', signal });
-    for await (const { events } of changes.batches()) {
-      for (const event of events) {
-        if (event.type === 'delete') present.delete(blockers.keyOf(event));
-        else if (blockers.has(event.kv)) present.add(blockers.keyOf(event));
-      }
-      if (!present.has(own.key)) throw keyGone(own.key);
-      if (present.size === parties) return;
-    }
-  };
 }

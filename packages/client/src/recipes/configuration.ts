@@ -220,9 +220,13 @@ export class Configuration<S extends Settings> implements AsyncClosable {
   #decode(name: string, stored: ReadonlyMap<string, Stored>): unknown {
     const setting = this.#settings[name]!;
     const own = stored.get(name);
-    if (own === undefined)
-      return decodeFields(setting, new Map([...stored].map(([key, kv]) => [key.slice(name.length + 1), kv.value])));
     const key = this.#folder + name;
+    if (own === undefined) {
+      const fields = new Map([...stored].map(([path, kv]) => [path.slice(name.length + 1), kv.value]));
+      const { value, isUnvalidated } = decodeFields(setting, fields);
+      if (isUnvalidated) warnOfUnvalidated(key);
+      return value;
+    }
     if (stored.size > 1) warnOnce(WARNING, `the keys below ${key}/ are ignored until you delete the key ${key}`);
     return decodeSetting(setting, own.value);
   }
@@ -278,7 +282,10 @@ export async function configuration<S extends Settings>(
   }
   const space = client.namespace(`${name}/`);
   const keys = space.namespace('', { keys: 'bytes' });
-  const cache = await keys.replica({ prefix: '' }, { as: 'bytes', recover: true, signal: options.signal });
+  const cache = await keys.replica(
+    { prefix: '' },
+    { as: 'bytes', recover: true, stateOnly: true, signal: options.signal },
+  );
   try {
     return new Configuration(space, `${name}/`, settings, cache, options);
   } catch (error) {
@@ -301,6 +308,14 @@ function checkSettings(folder: string, settings: Settings): void {
       warnOnce(WARNING, `${problem}: write { schema, default: value }`);
     }
   }
+}
+
+function warnOfUnvalidated(key: string): void {
+  const problem = `${key} may break its schema, because fields of its default were put back after the validation`;
+  warnOnce(
+    WARNING,
+    `${problem}: store the setting whole, as JSON in the key ${key}, and delete the keys below ${key}/`,
+  );
 }
 
 function haveSameValues(a: ReadonlyMap<string, Stored>, b: ReadonlyMap<string, Stored>): boolean {

@@ -126,7 +126,7 @@ export class Election {
     signal: AbortSignal | undefined,
     end: AbortSignal,
   ): AsyncGenerator<KeyValue | undefined, void, undefined> {
-    await using keys = await this.#candidates.store.replica({ prefix: '' }, { signal });
+    await using keys = await this.#candidates.store.replica({ prefix: '' }, { stateOnly: true, signal });
     if (end.aborted) return;
     end.addEventListener('abort', () => void keys.close(), { once: true });
     const changes = keys.changes();

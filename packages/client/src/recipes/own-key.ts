@@ -1,7 +1,9 @@
 /* A valid lease does not prove that its keys exist: anybody with the permission can delete them. */
 import { messageOf, warnOnce } from '@kontiki/std';
+import { addAbortListener, removeAbortListener } from '../abort-listeners.js';
 import { EtcdError, isEtcdError } from '../errors.js';
 import type { Namespace } from '../kv/namespace.js';
+import { FOLLOW_STATE } from './follow-state.js';
 
 /** A key that a recipe has created. A later key of the same name is another one. */
 export interface OwnKey {
@@ -17,17 +19,19 @@ export function keyGone(key: string): EtcdError {
 }
 
 /**
- * Reports the changes of a key after a revision, through all outages, until the signal aborts. Never throws.
+ * Reports the changes of a key through all outages, until the signal aborts. It starts after `revision`, or without one
+ * by reporting the current state. Never throws.
  *
- * @param onChange  receives the create revision, or `undefined` if the key is absent. Also called after missed events
+ * @param onChange  receives the create revision, or `undefined` if the key is absent. Also called after each reconnect
  */
 export async function followKey(
   space: Namespace,
-  { key, revision, signal }: { readonly key: string; readonly revision: number; readonly signal: AbortSignal },
+  { key, revision, signal }: { readonly key: string; readonly revision?: number; readonly signal: AbortSignal },
   onChange: (createRevision: number | undefined) => void,
 ): Promise<void> {
   try {
-    const events = space.watch(key, { from: revision + 1, as: 'none', onCompacted: 'resync', recover: true, signal });
+    const from = revision === undefined ? undefined : revision + 1;
+    const events = space.watch(key, { ...FOLLOW_STATE, from, as: 'none', recover: true, signal });
     for await (const event of events) {
       if (event.type === 'reset') onChange(event.kvs[0]?.createRevision);
       else onChange(event.type === 'put' ? event.kv.createRevision : undefined);
@@ -54,15 +58,15 @@ export function whenGone(
   const timer = calls.options.clock.after(WATCH_DELAY_MS, () => {
     watching = new AbortController();
     const end = watching.signal;
-    void followKey(space, { key, revision: createRevision, signal: end }, (found) => {
+    void followKey(space, { key, signal: end }, (found) => {
       if (found !== createRevision && !end.aborted) onGone(keyGone(key));
     });
   });
   const stop = (): void => {
-    signal.removeEventListener('abort', stop);
+    removeAbortListener(signal, stop);
     timer.cancel();
     watching?.abort();
   };
-  signal.addEventListener('abort', stop);
+  addAbortListener(signal, stop);
   return stop;
 }

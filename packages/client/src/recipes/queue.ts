@@ -9,6 +9,7 @@ import type { Condition } from '../txn/condition.js';
 import type { Op } from '../txn/op.js';
 import { CODEC, type Codec, text } from '../typed/codec.js';
 import { deleteLatePuts, deleteUncertainPut } from './delete-late-puts.js';
+import { FOLLOW_STATE } from './follow-state.js';
 import { checkNamed } from './named.js';
 import { whenGone } from './own-key.js';
 import { type AcquireOptions, checkAcquireOptions } from './queued-key.js';
@@ -264,10 +265,7 @@ export class Queue<V = string, In = V> {
       // Other consumers have taken all of them. There may be new ones.
       if (free.length > 0) continue;
       onMustWait();
-      const changes = this.#keys.watch(
-        { prefix: '' },
-        { from: revision + 1, as: 'none', onCompacted: 'resync', signal },
-      );
+      const changes = this.#keys.watch({ prefix: '' }, { ...FOLLOW_STATE, from: revision + 1, as: 'none', signal });
       for await (const event of changes) {
         if (event.type === 'reset' || (event.type === 'put') === toLatin1(event.key).startsWith('items/')) break;
       }

@@ -1,8 +1,8 @@
 import { checkOptions, type KindsOf } from '../arguments.js';
 import { unlessAborted } from '../cancellation.js';
 import { DURATION } from '../duration.js';
-import { mayBeApplied, needsOperator } from '../error-table.js';
-import { EtcdError } from '../errors.js';
+import { isTransient, mayBeApplied, needsOperator } from '../error-table.js';
+import { EtcdError, isEtcdError } from '../errors.js';
 import type { Namespace } from '../kv/namespace.js';
 import { LinkedAbortController } from '../linked-abort-controller.js';
 import type { Condition } from '../txn/condition.js';
@@ -108,14 +108,11 @@ export class QueuedKey {
   /** Asks the clock and the cluster whether the key was held until this call. @returns why it was not */
   async verify(): Promise<EtcdError | undefined> {
     if (this.signal.aborted) return this.signal.reason;
-    const exists = await this.#space.get(this.key, { as: 'none', timeout: VERIFY_TIMEOUT_MS }).then(
-      (kv) => kv?.createRevision === this.createRevision,
-      // An outage must not fail work that has ended within its lease.
-      () => true,
+    const error = await this.#space.get(this.key, { as: 'none', timeout: VERIFY_TIMEOUT_MS }).then(
+      (kv) => (kv?.createRevision === this.createRevision ? undefined : keyGone(this.key)),
+      (cause: EtcdError) => (isOutage(cause) ? undefined : keyUnreadable(this.key, cause)),
     );
-    if (exists) return undefined;
-    const error = keyGone(this.key);
-    this.#lose(error);
+    if (error !== undefined) this.#lose(error);
     return error;
   }
 
@@ -184,6 +181,17 @@ export class QueuedKey {
     }
     session.releaseKeyName(key);
   }
+}
+
+/** Whether the cluster has not answered. That must not fail work that has ended within its lease. */
+function isOutage(error: unknown): boolean {
+  return isTransient(error) || isEtcdError(error, 'DEADLINE_EXCEEDED', 'CLOSED');
+}
+
+/** A client that may not read its key cannot watch it either, so it may have missed the deletion long ago. */
+function keyUnreadable(key: string, cause: EtcdError): EtcdError {
+  const message = `${key} may be gone: the cluster refuses to read it (${cause.message}). Check the user's permissions`;
+  return new EtcdError('LEASE_LOST', message, { cause });
 }
 
 /** @throws EtcdError `INVALID_ARGUMENT` */

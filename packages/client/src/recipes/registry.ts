@@ -1,5 +1,15 @@
 import { type AsyncClosable, messageOf, warnOnce } from '@kontiki/std';
-import { CALLBACK, checkOptions, checkProperties, FLAG, type KindsOf, NAME, required, SIGNAL } from '../arguments.js';
+import {
+  CALLBACK,
+  checkOptions,
+  checkProperties,
+  FLAG,
+  type KindsOf,
+  NAME,
+  required,
+  SIGNAL,
+  warnOfIgnored,
+} from '../arguments.js';
 import { unlessAborted } from '../cancellation.js';
 import { DURATION, type Duration, toMs } from '../duration.js';
 import { isRepairable, isTransient } from '../error-table.js';
@@ -261,7 +271,7 @@ export async function discover(
   const listed = client.namespace(`${service}/`).store({ value: instances, onInvalid: 'skip' });
   // Another service may have the name of this one and a slash as its prefix. Addresses may contain slashes, too.
   const includes = ({ key, value }: KeyValue<Instance>): boolean => !key.includes('/') || key === value.address;
-  return listed.replica({ prefix: '' }, { includes, recover, signal });
+  return listed.replica({ prefix: '' }, { includes, recover, stateOnly: true, signal });
 }
 
 /** Other properties cause no warning, because an instance may be an object that also serves other purposes. */
@@ -269,7 +279,7 @@ function warnOfMisplacedOptions(instance: Instance, options: RegisterOptions): v
   for (const name of Object.keys(instance)) {
     if (!Object.hasOwn(REGISTER_OPTIONS, name) || name in options) continue;
     const remedy = `pass it as the fourth argument, as in register(client, service, { address }, { ${name} })`;
-    warnOnce('KONTIKI_UNKNOWN_OPTION', `@kontiki/client ignores the option "instance.${name}": ${remedy}`);
+    warnOfIgnored(`instance.${name}`, remedy);
   }
 }
 

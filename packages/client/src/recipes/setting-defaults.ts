@@ -9,6 +9,7 @@ import {
   isSameValue,
   leavesOf,
   startsWith,
+  typeOf,
   valueAt,
   withField,
   withoutField,
@@ -23,6 +24,12 @@ export interface CompletedDefault {
   readonly value: unknown;
   /** Completes "the default …" if it may still lack fields. */
   readonly problem?: string | undefined;
+}
+
+export interface DecodedSetting {
+  readonly value: unknown;
+  /** The value differs from what the schema has returned, so it may break a rule between its fields. */
+  readonly isUnvalidated: boolean;
 }
 
 type Path = readonly string[];
@@ -67,8 +74,8 @@ export function inputOf({ schema, default: like }: SettingType): unknown {
 export function withDefaults(
   { schema, default: like }: SettingType,
   { input, output, stored }: { readonly input: unknown; readonly output: unknown; readonly stored: readonly Path[] },
-): unknown {
-  if (schema === undefined) return output;
+): DecodedSetting {
+  if (schema === undefined) return { value: output, isUnvalidated: false };
   const isRead = (path: Path): boolean =>
     [withoutField(input, path), withField(input, path, null)].some((other) => {
       const result = tryValidate(schema, other);
@@ -81,9 +88,15 @@ export function withDefaults(
     if (!path.every((_, depth) => isPlainObject(valueAt(output, path.slice(0, depth))))) return false;
     return valueAt(input, path) === undefined || (found !== undefined && isRead(path));
   };
-  return leavesOf(like)
-    .filter(isConverted)
-    .reduce((whole, path) => withField(whole, path, valueAt(like, path)), output);
+  const differs = (path: Path): boolean => {
+    const [own, found] = [valueAt(like, path), valueAt(output, path)];
+    return typeOf(own) !== typeOf(found) || !isSameValue(own, found);
+  };
+  const converted = leavesOf(like).filter(isConverted);
+  return {
+    value: converted.reduce((whole, path) => withField(whole, path, valueAt(like, path)), output),
+    isUnvalidated: converted.some(differs),
+  };
 }
 
 /** @returns `own` itself if it lacks nothing */

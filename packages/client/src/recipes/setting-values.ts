@@ -5,7 +5,7 @@
  */
 import { type Codec, json } from '../typed/codec.js';
 import { outputOf, pathOf, resultOf, type StandardResult, type StandardSchema } from '../typed/standard-schema.js';
-import { inputOf, type SettingType, withDefaults } from './setting-defaults.js';
+import { type DecodedSetting, inputOf, type SettingType, withDefaults } from './setting-defaults.js';
 import { copyOf, isPlainObject, startsWith, typeOf, valueAt, withField } from './setting-fields.js';
 
 /** A setting, and the input of its schema to which the stored keys are added. */
@@ -43,7 +43,7 @@ export function hasFields({ schema, default: like }: SettingType): boolean {
 }
 
 /** The default with some fields replaced. @param stored  by their path, such as `ca/file` */
-export function decodeFields(setting: SettingType, stored: ReadonlyMap<string, Uint8Array>): unknown {
+export function decodeFields(setting: SettingType, stored: ReadonlyMap<string, Uint8Array>): DecodedSetting {
   const fields = [...stored.keys()].sort().map((path) => fieldOf(setting, path.split('/'), stored.get(path)!));
   const { input, value } = decode({ ...setting, input: inputOf(setting) }, fields);
   return withDefaults(setting, { input, output: value, stored: fields.map(({ path }) => path) });

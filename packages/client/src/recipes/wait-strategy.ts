@@ -5,6 +5,7 @@ import type { Namespace } from '../kv/namespace.js';
 import type { Store } from '../kv/store.js';
 import type { Condition } from '../txn/condition.js';
 import type { Candidates } from './candidates.js';
+import { FOLLOW_STATE } from './follow-state.js';
 import { keyGone } from './own-key.js';
 import { retryUntilAnswered } from './retry-until-answered.js';
 
@@ -34,15 +35,17 @@ export const waitUntilOldest: WaitStrategy = async (space, context, onMustWait) 
     const { range, candidate } = await blockers.first((limit) => olderKeys(space, context, { limit, order: 'desc' }));
     if (candidate === undefined) return;
     onMustWait();
-    // After `reset` events are missing, so the queue is read again, as after a delete.
     const watch = blockers.store.watch(candidate.key, {
+      ...FOLLOW_STATE,
       from: range.revision + 1,
       only: 'delete',
       as: 'none',
-      onCompacted: 'resync',
       signal,
     });
-    for await (const _ of watch) break;
+    for await (const event of watch) {
+      const isStillThere = event.type === 'reset' && event.kvs[0]?.createRevision === candidate.createRevision;
+      if (!isStillThere || event.isNewHistory) break;
+    }
   }
 };
 
@@ -69,13 +72,13 @@ export async function waitUntilFewerThan<K extends Key>(
 ): Promise<void> {
   const left = new Set(keys.map(idOf));
   if (left.size < fewerThan) return;
-  const watch = store.watch(range, { from: revision + 1, only: 'delete', as: 'none', onCompacted: 'resync', signal });
+  const watch = store.watch(range, { ...FOLLOW_STATE, from: revision + 1, only: 'delete', as: 'none', signal });
   for await (const event of watch) {
     if (event.type === 'reset') {
       if (event.isNewHistory) throw historyChanged();
       // A key with a later create revision was deleted in between.
-      const old = event.kvs.filter(({ createRevision }) => createRevision <= revision).map(({ key }) => idOf(key));
-      for (const key of left) if (!old.includes(key)) left.delete(key);
+      const old = new Set(event.kvs.filter((kv) => kv.createRevision <= revision).map(({ key }) => idOf(key)));
+      for (const key of left) if (!old.has(key)) left.delete(key);
     } else left.delete(idOf(event.key));
     if (left.size < fewerThan) return;
   }

@@ -1,4 +1,5 @@
 import { type AsyncClosable, messageOf, synchronous, toLatin1, warnOnce } from '@kontiki/std';
+import { addAbortListener, removeAbortListener } from '../abort-listeners.js';
 import {
   BYTES,
   CALLBACK,
@@ -46,6 +47,8 @@ export interface ReplicaOptions<A extends CodecOrName | undefined, V, K extends 
    * the cache ends, and its `signal` aborts.
    */
   readonly recover?: boolean | undefined;
+  /** After a reconnect, read the range again instead of the missed events. @internal */
+  readonly stateOnly?: boolean | undefined;
   /** Closes the cache. */
   readonly signal?: AbortSignal | undefined;
 }
@@ -64,6 +67,7 @@ export const REPLICA_OPTIONS: KindsOf<ReplicaOptions<CodecOrName, unknown, Key, 
   indexes: INDEXES,
   includes: CALLBACK,
   recover: FLAG,
+  stateOnly: FLAG,
   signal: SIGNAL,
 };
 
@@ -205,7 +209,7 @@ export class RangeCache<V = string, K extends Key = string, Name extends string 
     if (isReached()) return;
     // Also wakes other waiters, which check their revision again.
     const look = (): void => this.#wake();
-    signal?.addEventListener('abort', look);
+    addAbortListener(signal, look);
     try {
       while (!isReached()) {
         if (generation !== this.#history.generation) throw historyChanged();
@@ -214,7 +218,7 @@ export class RangeCache<V = string, K extends Key = string, Name extends string 
         await Promise.race([this.#nextChange(), this.#requestProgress()]);
       }
     } finally {
-      signal?.removeEventListener('abort', look);
+      removeAbortListener(signal, look);
     }
   }
 

@@ -6,6 +6,7 @@ import type { WireRange } from '../key.js';
 import { WatchSession } from '../policy/watch-session.js';
 import { ReconnectingStream } from '../reconnecting-stream.js';
 import { type ReadHead, readWatchHead, type WatchFields, writeCreate } from '../wire/watch-response.js';
+import { StateReads } from './state-reads.js';
 
 /** A watch on the shared stream. */
 export interface WatchConsumer {
@@ -30,12 +31,14 @@ const WATCH = '/etcdserverpb.Watch/Watch';
 
 /** All watches of a client on one stream. A slow reader pauses only its own watch. */
 export class WatchStream {
+  readonly stateReads: StateReads;
   readonly #session: WatchSession<WatchConsumer> = new WatchSession();
   readonly #stream: ReconnectingStream;
   /** The response because of which the stream is being closed. */
   #refusal: Uint8Array | undefined;
 
   constructor(calls: CallExecutor) {
+    this.stateReads = new StateReads(calls);
     this.#stream = new ReconnectingStream(calls, WATCH, {
       isNeeded: () => this.#session.size > 0,
       opened: () => this.#flush(),
@@ -73,6 +76,11 @@ export class WatchStream {
   resume(consumer: WatchConsumer): void {
     this.#session.resume(consumer);
     this.#flush();
+  }
+
+  /** For a consumer that is interrupted: it continues after the latest revision, without the events it has missed. */
+  skipMissed(consumer: WatchConsumer): void {
+    this.#session.skipMissed(consumer);
   }
 
   /** Requests a progress notification for all watches. The server sends none while a watch is unsynced. */

@@ -1,18 +1,20 @@
 import type { AsyncClosable } from '@kontiki/std';
 import { warnOnce } from '@kontiki/std';
+import { addAbortListener, removeAbortListener } from '../abort-listeners.js';
 import { CALLBACK, COUNT, check, FLAG, type KindsOf, oneOf, orInfinity, SIGNAL } from '../arguments.js';
 import { callListener } from '../call-listener.js';
 import { canceled } from '../cancellation.js';
 import { isRepairable, isTransient } from '../error-table.js';
 import { EtcdError, isEtcdError } from '../errors.js';
+import { Fifo } from '../fifo.js';
 import { type History, historyChanged } from '../history.js';
-import type { Key, WireRange } from '../key.js';
+import type { Key } from '../key.js';
 import type { KeyValue } from '../key-value.js';
 import type { Outage } from '../outage.js';
 import { AS, type CodecOrName } from '../typed/codec.js';
-import type { Page, Reader } from '../wire/reader.js';
+import type { Page } from '../wire/reader.js';
 import { batchesOf, type KeyEvent, type ReadHead, readEvents, type WatchBatch } from '../wire/watch-response.js';
-import { Fifo } from './fifo.js';
+import type { StateSource } from './state-reads.js';
 import type { WatchConsumer, WatchStream } from './stream.js';
 
 /** The complete state of the range after missing events. Discard what you knew before. */
@@ -57,6 +59,13 @@ export interface WatchOptions<A extends CodecOrName | undefined = undefined, C e
   readonly ifFuture?: 'wait' | 'changed' | undefined;
   /** With `onCompacted: 'resync'`: after any error, report it, back off and continue with a `reset` event. @internal */
   readonly recover?: boolean | undefined;
+  /**
+   * With `onCompacted: 'resync'`, for readers that need only the current state: after a reconnect, and at the start
+   * without `from`, continue with a `reset` event. The server then reads no history, however long the range was quiet.
+   *
+   * @internal
+   */
+  readonly stateOnly?: boolean | undefined;
   /** Ends the watch with `CANCELED`. */
   readonly signal?: AbortSignal | undefined;
 }
@@ -71,21 +80,18 @@ export const WATCH_OPTIONS: KindsOf<WatchOptions<CodecOrName, OnCompacted>> = {
   onCompacted: oneOf('throw', 'resync'),
   ifFuture: oneOf('wait', 'changed'),
   recover: FLAG,
+  stateOnly: FLAG,
   signal: SIGNAL,
 };
 
 /** The dependencies of a watch. */
-export interface WatchSource<V, K extends Key> {
+export interface WatchSource extends StateSource {
   readonly stream: WatchStream;
   readonly history: History;
   /** Called at the first failure, which most watches never have. */
   readonly createOutage: () => Outage;
-  readonly span: WireRange;
-  readonly values: Reader<V, K>;
   /** Whether a linearizable read shows that the cluster has not reached the revision. */
   readonly isFuture: (revision: number, signal: AbortSignal) => Promise<boolean>;
-  /** Lists the range. */
-  readonly relist: (signal: AbortSignal) => Promise<Page<V, K>>;
 }
 
 const BUFFER = 1_000;
@@ -101,7 +107,7 @@ const FUTURE_WARNING =
  * for await (const event of client.watch({ prefix: 'app/' })) …
  */
 export class Watch<E extends { readonly revision: number }> implements AsyncIterable<E>, AsyncClosable {
-  readonly #source: WatchSource<unknown, Key>;
+  readonly #source: WatchSource;
   readonly #options: WatchOptions<CodecOrName | undefined, OnCompacted>;
   readonly #consumer: WatchConsumer;
   readonly #batches: Fifo<WatchBatch<E>> = new Fifo();
@@ -115,6 +121,12 @@ export class Watch<E extends { readonly revision: number }> implements AsyncIter
   #revision = 0;
   /** Whether `from` needs no comparison with the cluster's revision any more. */
   #isStartChecked: boolean;
+  /** The server creates the watch after its latest revision, so the state must be read then. */
+  #needsState: boolean;
+  /** That read, with the revision of the latest event that was dropped meanwhile. */
+  #stateRead: { droppedRevision: number } | undefined;
+  /** Of the latest `reset` event. A member that lags behind may still send earlier events. */
+  #resetRevision = 0;
   /** The failures since the watch was last live. */
   #outage: Outage | undefined;
   /** Of the history that the queued events belong to. */
@@ -126,7 +138,7 @@ export class Watch<E extends { readonly revision: number }> implements AsyncIter
   readonly #waiters: Set<() => void> = new Set();
   readonly #observers: Set<(status: WatchStatus, error?: EtcdError) => void> = new Set();
 
-  constructor(source: WatchSource<unknown, Key>, options: WatchOptions<CodecOrName | undefined, OnCompacted>) {
+  constructor(source: WatchSource, options: WatchOptions<CodecOrName | undefined, OnCompacted>) {
     this.#source = source;
     this.#options = options;
     this.#generation = source.history.generation;
@@ -134,26 +146,31 @@ export class Watch<E extends { readonly revision: number }> implements AsyncIter
     const { only, prevKv = false, progress = false, signal, from = 0 } = options;
     const { ifFuture = options.onCompacted === 'resync' ? 'changed' : undefined } = options;
     this.#isStartChecked = ifFuture === 'wait';
+    this.#needsState = options.stateOnly === true && from === 0;
     this.#consumer = {
       span: source.span,
       fields: { only, prevKv, progressNotify: progress },
       created: (revision) => {
+        if (this.#needsState) return void this.#readState();
         // The history has seen the header of this response. Usually the member only lags behind.
         const isSuspect = !this.#isStartChecked && from - 1 > source.history.mark().revision;
         this.#isStartChecked = true;
         if (isSuspect && ifFuture === 'changed') return void this.#startUnlessFuture(from);
         if (isSuspect) void this.#warnIfFuture(from);
-        this.#createdRevision ??= revision;
         this.#generation = source.history.generation;
-        this.#outage = undefined;
-        this.#setStatus('live');
+        this.#setLive(revision);
       },
       events: (message, head, next) => this.#events(message, head, next),
       progress: (revision) => {
-        if (progress) this.#push({ revision, events: [] });
+        if (progress && !this.#needsState && revision >= this.#resetRevision) this.#push({ revision, events: [] });
       },
       interrupted: (error) => {
         this.#fragments = [];
+        if (options.stateOnly) {
+          this.#needsState = this.#isStartChecked = true;
+          this.#stateRead = undefined;
+          source.stream.skipMissed(this.#consumer);
+        }
         this.#currentOutage().warnIfLasting(error);
         this.#setStatus(this.#createdRevision === undefined ? 'connecting' : 'resuming', error);
       },
@@ -161,7 +178,7 @@ export class Watch<E extends { readonly revision: number }> implements AsyncIter
     };
     if (signal?.aborted) this.#abort();
     else {
-      signal?.addEventListener('abort', this.#abort, { once: true });
+      addAbortListener(signal, this.#abort);
       source.stream.add(this.#consumer, from);
     }
   }
@@ -259,8 +276,11 @@ export class Watch<E extends { readonly revision: number }> implements AsyncIter
     if (head.isFragment) return undefined;
     const batches = batchesOf(this.#fragments as unknown as E[]);
     this.#fragments = [];
-    for (const batch of batches) if (batch.revision >= next) this.#push(batch);
-    return batches.at(-1)!.revision;
+    const { revision } = batches.at(-1)!;
+    const first = Math.max(next, this.#resetRevision + 1);
+    if (this.#stateRead !== undefined) this.#stateRead.droppedRevision = revision;
+    else for (const batch of batches) if (batch.revision >= first) this.#push(batch);
+    return revision;
   }
 
   #push(batch: WatchBatch<E>): void {
@@ -346,19 +366,55 @@ export class Watch<E extends { readonly revision: number }> implements AsyncIter
     this.#source.stream.remove(this.#consumer);
     this.#fragments = [];
     this.#isStartChecked = true;
+    this.#needsState = false;
+    this.#stateRead = undefined;
     this.#setStatus('resuming', error);
     try {
       if (!isGap(error)) await this.#currentOutage().retryAfter(error, this.#end.signal);
-      const { revision, kvs } = await this.#read(this.#source.relist);
+      const page = await this.#read((signal) => this.#source.stream.stateReads.read(this.#source, signal));
       if (this.#end.signal.aborted) return;
-      const { generation } = this.#source.history;
-      const reset = { type: 'reset', revision, kvs, ...(generation !== this.#generation && { isNewHistory: true }) };
-      this.#generation = generation;
-      this.#push({ revision, events: [reset as unknown as E] });
-      this.#source.stream.add(this.#consumer, revision + 1);
+      this.#pushReset(page);
+      this.#source.stream.add(this.#consumer, page.revision + 1);
     } catch (failure) {
       this.#finish(failure as EtcdError);
     }
+  }
+
+  /** Reads the range of a watch that exists on the server already, so every later change arrives as an event. */
+  async #readState(): Promise<void> {
+    const { stream } = this.#source;
+    const read = { droppedRevision: 0 };
+    this.#stateRead = read;
+    try {
+      const page = await this.#read(async (signal) =>
+        this.#stateRead === read ? stream.stateReads.read(this.#source, signal) : undefined,
+      );
+      if (page === undefined || this.#stateRead !== read) return;
+      this.#stateRead = undefined;
+      this.#needsState = false;
+      this.#pushReset(page);
+      if (read.droppedRevision <= page.revision) return this.#setLive(page.revision);
+      // A later event has overtaken the response.
+      stream.remove(this.#consumer);
+      this.#fragments = [];
+      stream.add(this.#consumer, page.revision + 1);
+    } catch (failure) {
+      if (this.#stateRead === read) this.#finish(failure as EtcdError);
+    }
+  }
+
+  #pushReset({ revision, kvs }: Page<unknown, Key>): void {
+    const { generation } = this.#source.history;
+    const reset = { type: 'reset', revision, kvs, ...(generation !== this.#generation && { isNewHistory: true }) };
+    this.#generation = generation;
+    this.#resetRevision = revision;
+    this.#push({ revision, events: [reset as unknown as E] });
+  }
+
+  #setLive(revision: number): void {
+    this.#createdRevision ??= revision;
+    this.#outage = undefined;
+    this.#setStatus('live');
   }
 
   readonly #abort = (): void => {
@@ -370,7 +426,8 @@ export class Watch<E extends { readonly revision: number }> implements AsyncIter
     if (this.#status === 'closed') return;
     this.#source.stream.remove(this.#consumer);
     this.#end.abort();
-    this.#options.signal?.removeEventListener('abort', this.#abort);
+    removeAbortListener(this.#options.signal, this.#abort);
+    this.#stateRead = undefined;
     this.#error = error;
     this.#setStatus('closed', error);
   }

@@ -18,11 +18,11 @@ const any = (convert: (value: never) => unknown) => where(() => true, convert);
 const host = typed('string');
 const millis = any((seconds: number = 5) => seconds * 1_000);
 
-it.each([
-  ['a converted number', millis, 5_000],
-  ['one that equals the default of the schema', millis, 5],
-  ['a nested one', object({ ms: millis }), { ms: 5_000 }],
-  ['one that is no valid input', typed('string', 'undefined'), 5_000],
+it.each<[string, ReturnType<typeof where> | undefined, unknown, isUnvalidated?: boolean]>([
+  ['a converted number', millis, 5_000, true],
+  ['one that equals the default of the schema', millis, 5, true],
+  ['a nested one', object({ ms: millis }), { ms: 5_000 }, true],
+  ['one that is no valid input', typed('string', 'undefined'), 5_000, true],
   ['Infinity', typed('number'), Number.POSITIVE_INFINITY],
   ['a bigint', any(BigInt), 7n],
   [
@@ -34,11 +34,40 @@ it.each([
     new Date(0),
   ],
   ['values without a schema', undefined, { max: Number.POSITIVE_INFINITY, tags: new Set('a'), id: 1n }],
-])('a stored field leaves the default of another: %s', async (_, field, other) => {
+])('a stored field leaves the default of another: %s', async (_, field, other, isUnvalidated) => {
   const warnings = recordWarnings();
   await client.put('app/db/host', 'prod');
   const db = { schema: field && object({ host, other: field }), default: { host: '', other } };
-  expect([(await configuration(client, 'app', { db })).get('db'), warnings]).toEqual([{ host: 'prod', other }, []]);
+  expect((await configuration(client, 'app', { db })).get('db')).toEqual({ host: 'prod', other });
+  expect(warnings).toEqual(isUnvalidated ? [expect.stringContaining('store the setting whole')] : []);
+});
+
+it('a default that is put back after the validation causes one warning, whose remedy ends the problem', async () => {
+  const warnings = recordWarnings();
+  type Limits = { min: number; max: number };
+  const schema = where(
+    (value) => (value as Limits).min <= (value as Limits).max,
+    ({ min, max }: Limits) => ({ min: min * 1_000, max: max * 1_000 }),
+  );
+  const settings = { retry: { schema, default: { min: 1_000, max: 5_000 } } };
+  await client.put('app/retry/min', '50');
+  const config = await configuration(client, 'app', settings);
+  await client.put('app/retry/min', '60');
+  await pass();
+  expect(config.get('retry')).toEqual({ min: 60_000, max: 5_000 });
+  // Equal warnings are shown once.
+  const [warning, ...others] = new Set(warnings.splice(0));
+  expect(others).toEqual([]);
+
+  const [, key, below] = /store the setting whole, as JSON in the key (\S+), and delete the keys below (\S+)/.exec(
+    warning!,
+  )!;
+  const remedy = client.txn().then((t) => [t.put(key!, '{"min":60,"max":90}'), t.delete({ prefix: below! })]);
+  await remedy.commit();
+  await pass();
+  const restarted = await configuration(client, 'app', settings);
+  expect([config.get('retry'), restarted.get('retry')]).toEqual(Array(2).fill({ min: 60_000, max: 90_000 }));
+  expect(warnings).toEqual([]);
 });
 
 it('a field that the schema computes follows the stored ones', async () => {
