@@ -63,9 +63,10 @@ export {
   text,
 } from './typed/codec.js';
 export type { StandardIssue, StandardResult, StandardSchema } from './typed/standard-schema.js';
-export type { Indexes, IndexValue, RangeCache, ReplicaOptions } from './watch/range-cache.js';
 /** Watches. */
-export type { OnCompacted, ResetEvent, Watch, WatchOptions, WatchStatus } from './watch/watch.js';
+export type { OnCompacted, WatchOptions } from './watch/options.js';
+export type { Indexes, IndexValue, RangeCache, ReplicaOptions } from './watch/range-cache.js';
+export type { ResetEvent, Watch, WatchStatus } from './watch/watch.js';
 export type { ValueAs } from './wire/format.js';
 export type { FilterOptions, ReadOptions, Sort, SortBy, SortOrder } from './wire/range-request.js';
 export type { DeleteResult, OnInvalid, Page, PutResult, RangeResult } from './wire/reader.js';

@@ -20,13 +20,13 @@ const REMEDIES: { readonly [Code in EtcdErrorCode]?: string } = {
 /** The consecutive failures of one background task: when to try again, and when to warn. */
 export class Outage {
   readonly #calls: CallExecutor;
-  readonly #task: string;
-  readonly #warned: Set<EtcdErrorCode> = new Set();
+  readonly #task: string | (() => string);
+  #warned: Set<EtcdErrorCode> | undefined;
   #startedMs: number | undefined;
   #failures = 0;
 
-  /** @param task  completes "cannot …" */
-  constructor(calls: CallExecutor, task: string) {
+  /** @param task  completes "cannot …"; a function, where thousands of tasks fail at once */
+  constructor(calls: CallExecutor, task: string | (() => string)) {
     this.#calls = calls;
     this.#task = task;
   }
@@ -75,16 +75,18 @@ export class Outage {
   end(): void {
     this.#startedMs = undefined;
     this.#failures = 0;
-    this.#warned.clear();
+    this.#warned = undefined;
   }
 
   #warn(error: EtcdError): void {
+    this.#warned ??= new Set();
     if (this.#warned.has(error.code)) return;
     this.#warned.add(error.code);
     // Equal warnings are shown only once, so the time also makes a later outage visible.
     const time = new Date(this.#calls.options.clock.now()).toISOString();
     const remedy = REMEDIES[error.code] ?? 'Check the cluster, the endpoints and the certificates';
-    this.#calls.retries.warn(`cannot ${this.#task} at ${time}, and keeps retrying (${summaryOf(error)}). ${remedy}`);
+    const task = typeof this.#task === 'string' ? this.#task : this.#task();
+    this.#calls.retries.warn(`cannot ${task} at ${time}, and keeps retrying (${summaryOf(error)}). ${remedy}`);
   }
 }
 

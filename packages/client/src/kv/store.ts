@@ -24,8 +24,9 @@ import {
 } from '../txn/op.js';
 import { Txn } from '../txn/txn.js';
 import { AS, type CodecOrName, none } from '../typed/codec.js';
+import { type OnCompacted, WATCH_OPTIONS, type WatchOptions } from '../watch/options.js';
 import { RangeCache, REPLICA_OPTIONS, type ReplicaOptions } from '../watch/range-cache.js';
-import { type OnCompacted, type ResetEvent, WATCH_OPTIONS, Watch, type WatchOptions } from '../watch/watch.js';
+import { type ResetEvent, Watch } from '../watch/watch.js';
 import { Format, type ValueAs } from '../wire/format.js';
 import { READ_OPTIONS, type ReadOptions, writeRange, writeRangeFields } from '../wire/range-request.js';
 import type { DeleteResult, Page, PutResult } from '../wire/reader.js';
@@ -246,7 +247,7 @@ export class Store<V, In = V, K extends Key = string> {
         (error: unknown) => isEtcdError(error, 'FUTURE_REVISION') || Promise.reject(error),
       );
     };
-    const createOutage = (): Outage => new Outage(calls, `follow ${nameOf(span)}`);
+    const createOutage = (): Outage => new Outage(calls, () => `follow ${nameOf(span)}`);
     const values = this.format.as(options.as as A);
     const keysOnly = options.as === 'none';
     return new Watch(

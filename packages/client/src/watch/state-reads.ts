@@ -19,11 +19,12 @@ export interface StateSource {
   readonly relist: (signal: AbortSignal) => Promise<Page<unknown, Key>>;
 }
 
-interface Read {
+/** One of the callbacks is called once, and must not throw. */
+export interface StateRead {
   readonly source: StateSource;
   readonly signal: AbortSignal;
-  readonly resolve: (page: Page<unknown, Key>) => void;
-  readonly reject: (error: unknown) => void;
+  resolve(page: Page<unknown, Key>): void;
+  reject(error: unknown): void;
 }
 
 const TXN: Method = { path: '/etcdserverpb.KV/Txn', isRepeatable: true, hasRevision: true, isLinearizable: true };
@@ -38,8 +39,8 @@ const MAX_CONCURRENT_LISTS = 64;
  */
 export class StateReads {
   readonly #calls: CallExecutor;
-  readonly #keys: Fifo<Read> = new Fifo();
-  readonly #lists: Fifo<Read> = new Fifo();
+  readonly #keys: Fifo<StateRead> = new Fifo();
+  readonly #lists: Fifo<StateRead> = new Fifo();
   #isReadingKeys = false;
   #runningLists = 0;
 
@@ -47,17 +48,15 @@ export class StateReads {
     this.#calls = calls;
   }
 
-  /** Makes a linearizable read that starts after this call. @throws EtcdError */
-  read(source: StateSource, signal: AbortSignal): Promise<Page<unknown, Key>> {
-    return new Promise((resolve, reject) => {
-      const read = { source, signal, resolve, reject };
-      if (!source.keysOnly || source.span.end !== undefined) return this.#list(read);
-      this.#keys.push(read);
-      if (!this.#isReadingKeys) void this.#readKeys();
-    });
+  /** Makes a linearizable read that starts after this call. */
+  add(read: StateRead): void {
+    const { keysOnly, span } = read.source;
+    if (!keysOnly || span.end !== undefined) return this.#list(read);
+    this.#keys.push(read);
+    if (!this.#isReadingKeys) void this.#readKeys();
   }
 
-  #list(read: Read): void {
+  #list(read: StateRead): void {
     this.#lists.push(read);
     if (this.#runningLists < MAX_CONCURRENT_LISTS) void this.#runLists();
   }
@@ -65,7 +64,7 @@ export class StateReads {
   async #runLists(): Promise<void> {
     this.#runningLists++;
     for (let read = this.#lists.shift(); read !== undefined; read = this.#lists.shift()) {
-      await read.source.relist(read.signal).then(read.resolve, read.reject);
+      await read.source.relist(read.signal).then(read.resolve.bind(read), read.reject.bind(read));
     }
     this.#runningLists--;
   }
@@ -73,7 +72,7 @@ export class StateReads {
   async #readKeys(): Promise<void> {
     this.#isReadingKeys = true;
     while (this.#keys.size > 0) {
-      const reads: Read[] = [];
+      const reads: StateRead[] = [];
       while (reads.length < MAX_KEYS_PER_TXN && this.#keys.size > 0) {
         const read = this.#keys.shift()!;
         if (read.signal.aborted) read.reject(canceled(read.signal));
@@ -85,21 +84,23 @@ export class StateReads {
   }
 
   /** Settles each read, or passes it on to be read alone. */
-  async #readTogether(reads: readonly Read[]): Promise<void> {
+  async #readTogether(reads: readonly StateRead[]): Promise<void> {
+    let pages: readonly Page<unknown, Key>[];
     try {
-      const pages = decodePages(await this.#calls.unary(TXN, encodeTxn(reads)), reads);
-      for (const [i, { resolve }] of reads.entries()) resolve(pages[i]!);
+      pages = decodePages(await this.#calls.unary(TXN, encodeTxn(reads)), reads);
     } catch (error) {
       // The server may allow fewer operations, or deny one of the keys. That must not fail the other watches.
       for (const read of reads) {
         if (isTransient(error)) read.reject(error);
         else this.#list(read);
       }
+      return;
     }
+    for (let i = 0; i < reads.length; i++) reads[i]!.resolve(pages[i]!);
   }
 }
 
-function encodeTxn(reads: readonly Read[]): Uint8Array {
+function encodeTxn(reads: readonly StateRead[]): Uint8Array {
   const writer = new BinaryWriter();
   for (const { source } of reads) {
     writer.tag(TxnRequestTag.success).fork().tag(RequestOpTag.requestRange).fork();
@@ -110,9 +111,9 @@ function encodeTxn(reads: readonly Read[]): Uint8Array {
 }
 
 /** @throws unless the response has a result for each read */
-function decodePages(message: Uint8Array, reads: readonly Read[]): readonly Page<unknown, Key>[] {
+function decodePages(message: Uint8Array, reads: readonly StateRead[]): readonly Page<unknown, Key>[] {
   const reader = new BinaryReader(message);
-  const results: Omit<Page<unknown, Key>, 'revision'>[] = [];
+  const results: Page<unknown, Key>[] = [];
   let revision = 0;
   while (reader.pos < reader.end) {
     const tag = reader.tag();

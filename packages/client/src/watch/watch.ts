@@ -1,7 +1,7 @@
 import type { AsyncClosable } from '@kontiki/std';
-import { warnOnce } from '@kontiki/std';
+import { Deferred, warnOnce } from '@kontiki/std';
 import { addAbortListener, removeAbortListener } from '../abort-listeners.js';
-import { CALLBACK, COUNT, check, FLAG, type KindsOf, oneOf, orInfinity, SIGNAL } from '../arguments.js';
+import { CALLBACK, check, oneOf } from '../arguments.js';
 import { callListener } from '../call-listener.js';
 import { canceled } from '../cancellation.js';
 import { isRepairable, isTransient } from '../error-table.js';
@@ -11,9 +11,11 @@ import { type History, historyChanged } from '../history.js';
 import type { Key } from '../key.js';
 import type { KeyValue } from '../key-value.js';
 import type { Outage } from '../outage.js';
-import { AS, type CodecOrName } from '../typed/codec.js';
+import type { CodecOrName } from '../typed/codec.js';
 import type { Page } from '../wire/reader.js';
 import { batchesOf, type KeyEvent, type ReadHead, readEvents, type WatchBatch } from '../wire/watch-response.js';
+import type { OnCompacted, WatchOptions } from './options.js';
+import { RetriedRead } from './retried-read.js';
 import type { StateSource } from './state-reads.js';
 import type { WatchConsumer, WatchStream } from './stream.js';
 
@@ -28,61 +30,6 @@ export interface ResetEvent<V = string, K extends Key = string> {
 
 /** `connecting`: not created yet; `live`; `resuming`: reconnecting, without losing events; `closed`. */
 export type WatchStatus = 'connecting' | 'live' | 'resuming' | 'closed';
-
-/**
- * What to do if missed revisions are compacted, or the cluster has a new history: end with `COMPACTED` or
- * `HISTORY_CHANGED`, or continue with a `reset` event.
- */
-export type OnCompacted = 'throw' | 'resync';
-
-/** Options of a watch. */
-export interface WatchOptions<A extends CodecOrName | undefined = undefined, C extends OnCompacted = 'throw'> {
-  /** The first revision wanted. Default: the one after the latest. */
-  readonly from?: number | undefined;
-  /** Include the previous key-value in events. */
-  readonly prevKv?: boolean | undefined;
-  /** Only events of this type. */
-  readonly only?: 'put' | 'delete' | undefined;
-  /** Decodes values as `'bytes'`, `'json'`, `'none'`, or with a codec. */
-  readonly as?: A | undefined;
-  /**
-   * Approximate number of unread events at which the watch is paused on the server. No event is lost. Default 1,000.
-   */
-  readonly buffer?: number | undefined;
-  /** Let `batches()` also yield progress notifications, as batches without events. */
-  readonly progress?: boolean | undefined;
-  readonly onCompacted?: C | undefined;
-  /**
-   * What it means if the cluster has not reached the revision before `from`: `'wait'` for it, or `'changed'`: the
-   * revision is of a lost history. Default: `'changed'` with `onCompacted: 'resync'`; else it waits, with a warning.
-   */
-  readonly ifFuture?: 'wait' | 'changed' | undefined;
-  /** With `onCompacted: 'resync'`: after any error, report it, back off and continue with a `reset` event. @internal */
-  readonly recover?: boolean | undefined;
-  /**
-   * With `onCompacted: 'resync'`, for readers that need only the current state: after a reconnect, and at the start
-   * without `from`, continue with a `reset` event. The server then reads no history, however long the range was quiet.
-   *
-   * @internal
-   */
-  readonly stateOnly?: boolean | undefined;
-  /** Ends the watch with `CANCELED`. */
-  readonly signal?: AbortSignal | undefined;
-}
-
-export const WATCH_OPTIONS: KindsOf<WatchOptions<CodecOrName, OnCompacted>> = {
-  from: COUNT,
-  prevKv: FLAG,
-  only: oneOf('put', 'delete'),
-  as: AS,
-  buffer: orInfinity(COUNT),
-  progress: FLAG,
-  onCompacted: oneOf('throw', 'resync'),
-  ifFuture: oneOf('wait', 'changed'),
-  recover: FLAG,
-  stateOnly: FLAG,
-  signal: SIGNAL,
-};
 
 /** The dependencies of a watch. */
 export interface WatchSource extends StateSource {
@@ -123,8 +70,11 @@ export class Watch<E extends { readonly revision: number }> implements AsyncIter
   #isStartChecked: boolean;
   /** The server creates the watch after its latest revision, so the state must be read then. */
   #needsState: boolean;
-  /** That read, with the revision of the latest event that was dropped meanwhile. */
-  #stateRead: { droppedRevision: number } | undefined;
+  #stateRead: RetriedRead | undefined;
+  /** Of the latest event that has arrived during that read, and was dropped. */
+  #droppedRevision = 0;
+  /** Of a single key at its last `reset`, unless events have followed; 0 if it was absent. */
+  #knownModRevision: number | undefined;
   /** Of the latest `reset` event. A member that lags behind may still send earlier events. */
   #resetRevision = 0;
   /** The failures since the watch was last live. */
@@ -134,8 +84,8 @@ export class Watch<E extends { readonly revision: number }> implements AsyncIter
   readonly #end: AbortController = new AbortController();
   /** The error that ended the watch, until it was thrown to the reader. */
   #error: EtcdError | undefined;
-  /** Resolved at the next batch or change of the status. */
-  readonly #waiters: Set<() => void> = new Set();
+  /** Resolved at the next batch, when the watch is first created, and when it is closed. */
+  #change: Deferred<void> | undefined;
   readonly #observers: Set<(status: WatchStatus, error?: EtcdError) => void> = new Set();
 
   constructor(source: WatchSource, options: WatchOptions<CodecOrName | undefined, OnCompacted>) {
@@ -151,7 +101,7 @@ export class Watch<E extends { readonly revision: number }> implements AsyncIter
       span: source.span,
       fields: { only, prevKv, progressNotify: progress },
       created: (revision) => {
-        if (this.#needsState) return void this.#readState();
+        if (this.#needsState) return this.#readState();
         // The history has seen the header of this response. Usually the member only lags behind.
         const isSuspect = !this.#isStartChecked && from - 1 > source.history.mark().revision;
         this.#isStartChecked = true;
@@ -168,7 +118,7 @@ export class Watch<E extends { readonly revision: number }> implements AsyncIter
         this.#fragments = [];
         if (options.stateOnly) {
           this.#needsState = this.#isStartChecked = true;
-          this.#stateRead = undefined;
+          this.#stateRead?.cancel();
           source.stream.skipMissed(this.#consumer);
         }
         this.#currentOutage().warnIfLasting(error);
@@ -278,7 +228,8 @@ export class Watch<E extends { readonly revision: number }> implements AsyncIter
     this.#fragments = [];
     const { revision } = batches.at(-1)!;
     const first = Math.max(next, this.#resetRevision + 1);
-    if (this.#stateRead !== undefined) this.#stateRead.droppedRevision = revision;
+    this.#knownModRevision = undefined;
+    if (this.#needsState) this.#droppedRevision = revision;
     else for (const batch of batches) if (batch.revision >= first) this.#push(batch);
     return revision;
   }
@@ -345,7 +296,11 @@ export class Watch<E extends { readonly revision: number }> implements AsyncIter
 
   #read<T>(read: (signal: AbortSignal) => Promise<T>): Promise<T> {
     const { signal } = this.#end;
-    return this.#currentOutage().retry(signal, () => read(signal), this.#options.recover ? isRepairable : isTransient);
+    return this.#currentOutage().retry(signal, () => read(signal), this.#isRetried);
+  }
+
+  get #isRetried(): (error: unknown) => error is EtcdError {
+    return this.#options.recover ? isRepairable : isTransient;
   }
 
   #currentOutage(): Outage {
@@ -363,44 +318,51 @@ export class Watch<E extends { readonly revision: number }> implements AsyncIter
 
   /** Lists the range, and continues from its revision. Every recipe that follows keys recovers through this. */
   async #resync(error: EtcdError): Promise<void> {
-    this.#source.stream.remove(this.#consumer);
+    const source = this.#source;
+    source.stream.remove(this.#consumer);
     this.#fragments = [];
     this.#isStartChecked = true;
     this.#needsState = false;
-    this.#stateRead = undefined;
+    this.#stateRead?.cancel();
     this.#setStatus('resuming', error);
     try {
       if (!isGap(error)) await this.#currentOutage().retryAfter(error, this.#end.signal);
-      const page = await this.#read((signal) => this.#source.stream.stateReads.read(this.#source, signal));
+      const page = await this.#read<Page<unknown, Key>>(
+        (signal) => new Promise((resolve, reject) => source.stream.stateReads.add({ source, signal, resolve, reject })),
+      );
       if (this.#end.signal.aborted) return;
       this.#pushReset(page);
-      this.#source.stream.add(this.#consumer, page.revision + 1);
+      source.stream.add(this.#consumer, page.revision + 1);
     } catch (failure) {
       this.#finish(failure as EtcdError);
     }
   }
 
   /** Reads the range of a watch that exists on the server already, so every later change arrives as an event. */
-  async #readState(): Promise<void> {
-    const { stream } = this.#source;
-    const read = { droppedRevision: 0 };
-    this.#stateRead = read;
-    try {
-      const page = await this.#read(async (signal) =>
-        this.#stateRead === read ? stream.stateReads.read(this.#source, signal) : undefined,
-      );
-      if (page === undefined || this.#stateRead !== read) return;
-      this.#stateRead = undefined;
-      this.#needsState = false;
-      this.#pushReset(page);
-      if (read.droppedRevision <= page.revision) return this.#setLive(page.revision);
-      // A later event has overtaken the response.
-      stream.remove(this.#consumer);
-      this.#fragments = [];
-      stream.add(this.#consumer, page.revision + 1);
-    } catch (failure) {
-      if (this.#stateRead === read) this.#finish(failure as EtcdError);
-    }
+  #readState(): void {
+    this.#stateRead?.cancel();
+    this.#droppedRevision = 0;
+    const { signal } = this.#end;
+    this.#stateRead = new RetriedRead(this.#source.stream.stateReads, this.#source, signal, {
+      onPage: (page) => this.#continueFrom(page),
+      beforeRetry: (error) =>
+        this.#isRetried(error) ? this.#currentOutage().retryAfter(error, signal) : Promise.reject(error),
+      onFailure: (error) => this.#finish(error),
+    });
+  }
+
+  #continueFrom(page: Page<unknown, Key>): void {
+    this.#needsState = false;
+    const { stream, history } = this.#source;
+    const isKnown =
+      this.#generation === history.generation && this.#knownModRevision === (page.kvs[0]?.modRevision ?? 0);
+    if (isKnown) this.#resetRevision = page.revision;
+    else this.#pushReset(page);
+    if (this.#droppedRevision <= page.revision) return this.#setLive(page.revision);
+    // A later event has overtaken the response.
+    stream.remove(this.#consumer);
+    this.#fragments = [];
+    stream.add(this.#consumer, page.revision + 1);
   }
 
   #pushReset({ revision, kvs }: Page<unknown, Key>): void {
@@ -408,10 +370,12 @@ export class Watch<E extends { readonly revision: number }> implements AsyncIter
     const reset = { type: 'reset', revision, kvs, ...(generation !== this.#generation && { isNewHistory: true }) };
     this.#generation = generation;
     this.#resetRevision = revision;
+    if (this.#source.span.end === undefined) this.#knownModRevision = kvs[0]?.modRevision ?? 0;
     this.#push({ revision, events: [reset as unknown as E] });
   }
 
   #setLive(revision: number): void {
+    if (this.#createdRevision === undefined) this.#wake();
     this.#createdRevision ??= revision;
     this.#outage = undefined;
     this.#setStatus('live');
@@ -427,25 +391,26 @@ export class Watch<E extends { readonly revision: number }> implements AsyncIter
     this.#source.stream.remove(this.#consumer);
     this.#end.abort();
     removeAbortListener(this.#options.signal, this.#abort);
-    this.#stateRead = undefined;
+    this.#stateRead?.cancel();
     this.#error = error;
     this.#setStatus('closed', error);
+    this.#wake();
   }
 
   #setStatus(status: WatchStatus, error?: EtcdError): void {
     if (status === this.#status && error === undefined) return;
     this.#status = status;
     for (const observer of this.#observers) callListener(observer, status, error);
-    this.#wake();
   }
 
   #nextChange(): Promise<void> {
-    return new Promise((resolve) => void this.#waiters.add(resolve));
+    this.#change ??= new Deferred();
+    return this.#change.promise;
   }
 
   #wake(): void {
-    for (const wake of this.#waiters) wake();
-    this.#waiters.clear();
+    this.#change?.resolve();
+    this.#change = undefined;
   }
 }
 

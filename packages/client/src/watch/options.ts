@@ -1,0 +1,58 @@
+import { COUNT, FLAG, type KindsOf, oneOf, orInfinity, SIGNAL } from '../arguments.js';
+import { AS, type CodecOrName } from '../typed/codec.js';
+
+/**
+ * What to do if missed revisions are compacted, or the cluster has a new history: end with `COMPACTED` or
+ * `HISTORY_CHANGED`, or continue with a `reset` event.
+ */
+export type OnCompacted = 'throw' | 'resync';
+
+/** Options of a watch. */
+export interface WatchOptions<A extends CodecOrName | undefined = undefined, C extends OnCompacted = 'throw'> {
+  /** The first revision wanted. Default: the one after the latest. */
+  readonly from?: number | undefined;
+  /** Include the previous key-value in events. */
+  readonly prevKv?: boolean | undefined;
+  /** Only events of this type. */
+  readonly only?: 'put' | 'delete' | undefined;
+  /** Decodes values as `'bytes'`, `'json'`, `'none'`, or with a codec. */
+  readonly as?: A | undefined;
+  /**
+   * Approximate number of unread events at which the watch is paused on the server. No event is lost. Default 1,000.
+   */
+  readonly buffer?: number | undefined;
+  /** Let `batches()` also yield progress notifications, as batches without events. */
+  readonly progress?: boolean | undefined;
+  readonly onCompacted?: C | undefined;
+  /**
+   * What it means if the cluster has not reached the revision before `from`: `'wait'` for it, or `'changed'`: the
+   * revision is of a lost history. Default: `'changed'` with `onCompacted: 'resync'`; else it waits, with a warning.
+   */
+  readonly ifFuture?: 'wait' | 'changed' | undefined;
+  /** With `onCompacted: 'resync'`: after any error, report it, back off and continue with a `reset` event. @internal */
+  readonly recover?: boolean | undefined;
+  /**
+   * With `onCompacted: 'resync'`, for readers that need only the current state: after a reconnect, and at the start
+   * without `from`, continue with a `reset` event. The server then reads no history, however long the range was quiet.
+   * For a single key that has not changed, the event may be left out.
+   *
+   * @internal
+   */
+  readonly stateOnly?: boolean | undefined;
+  /** Ends the watch with `CANCELED`. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+export const WATCH_OPTIONS: KindsOf<WatchOptions<CodecOrName, OnCompacted>> = {
+  from: COUNT,
+  prevKv: FLAG,
+  only: oneOf('put', 'delete'),
+  as: AS,
+  buffer: orInfinity(COUNT),
+  progress: FLAG,
+  onCompacted: oneOf('throw', 'resync'),
+  ifFuture: oneOf('wait', 'changed'),
+  recover: FLAG,
+  stateOnly: FLAG,
+  signal: SIGNAL,
+};
