@@ -9,8 +9,8 @@ import { type Context, type Probe, SUBJECTS } from './subjects.js';
 
 /** Subjects without a caller who could receive an error. They must report their retries. */
 const BACKGROUND = ['configuration', 'grpcResolver', 'register', 'discover with recover'];
-/** Subjects that promise every event, and so continue from their last revision. */
-const READS_HISTORY = /\((replica|watch|kontikictl (watch|make-mirror|elect --listen))\)/;
+/** Subjects that need every event, and so continue from their last revision. */
+const READS_HISTORY = /\((replica|watch|doubleBarrier|kontikictl (watch|make-mirror|elect --listen))\)/;
 
 interface Running {
   readonly title: string;

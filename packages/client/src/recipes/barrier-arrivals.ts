@@ -6,7 +6,6 @@ import { EtcdError, isEtcdError } from '../errors.js';
 import { historyChanged } from '../history.js';
 import type { KeyValue } from '../key-value.js';
 import type { Namespace } from '../kv/namespace.js';
-import { FOLLOW_STATE } from './follow-state.js';
 import { keyGone } from './own-key.js';
 import { retryUntilAnswered } from './retry-until-answered.js';
 import type { WaitContext, WaitStrategy } from './wait-strategy.js';
@@ -50,7 +49,12 @@ async function waitForArrivals(
   };
   if (isComplete()) return present;
   onMustWait();
-  const changes = blockers.store.watch({ prefix: '' }, { ...FOLLOW_STATE, from: revision + 1, signal });
+  // Participants of earlier releases mark no keys, so after a reconnect only the history shows that they have arrived.
+  // Progress notifications keep that history short.
+  const changes = blockers.store.watch(
+    { prefix: '' },
+    { from: revision + 1, onCompacted: 'resync', progress: true, signal },
+  );
   for await (const { events } of changes.batches()) {
     for (const event of events) {
       if (event.type === 'reset' && event.isNewHistory) throw historyChanged();
