@@ -106,6 +106,10 @@ export class MembershipChanges {
 
   /** @throws ServerError MemberBadURLs, MemberNotFound, PeerURLExist */
   async update(id: bigint, peerUrls: readonly string[]): Promise<readonly Member[]> {
+    const { membership, readBarrier } = this.#options;
+    // As in etcd, this error takes precedence over invalid URLs.
+    if (membership.member(id) === undefined) await readBarrier();
+    if (membership.member(id) === undefined) throw new ServerError('MemberNotFound');
     return this.#change({ kind: 'update', id, peerUrls: checkPeerUrls(peerUrls) });
   }
 

@@ -19,32 +19,38 @@ beforeEach((context) => {
 });
 
 // Random histories seldom come to this, so they would not show that a new etcd crashes with other words.
-it.each(['ignoreValue', 'ignoreLease'])('knows the crash of etcd at a put with %s of a deleted key', async (flag) => {
-  const put: Put = {
-    kind: 'put',
-    key: 'a',
-    value: '',
-    lease: 0n,
-    prevKv: false,
-    ignoreValue: false,
-    ignoreLease: false,
-  };
-  const txn = (...success: Txn['success']): Txn => ({
-    kind: 'txn',
-    compares: [],
-    moreCompares: 0,
-    success,
-    failure: [],
-  });
-  const operations = [put, txn({ kind: 'delete', key: '\0', end: '\0', prevKv: false }, txn({ ...put, [flag]: true }))];
-  const pair = await Pair.start({ against: 'kontiki' });
-  try {
-    const { difference, ended } = await replayHistory({ fresh: true, operations }, pair, new Map(), new Map());
-    expect({ difference, ended }).toEqual({ ended: true });
-  } finally {
-    await pair.dispose();
-  }
-});
+it.each(['ignoreValue', 'ignoreLease'])(
+  'does not send etcd a put with %s of a deleted key, which would crash it',
+  async (flag) => {
+    const put: Put = {
+      kind: 'put',
+      key: 'a',
+      value: '',
+      lease: 0n,
+      prevKv: false,
+      ignoreValue: false,
+      ignoreLease: false,
+    };
+    const txn = (...success: Txn['success']): Txn => ({
+      kind: 'txn',
+      compares: [],
+      moreCompares: 0,
+      success,
+      failure: [],
+    });
+    const operations = [
+      put,
+      txn({ kind: 'delete', key: '\0', end: '\0', prevKv: false }, txn({ ...put, [flag]: true })),
+    ];
+    const pair = await Pair.start({ against: 'kontiki' });
+    try {
+      const { difference, ended } = await replayHistory({ fresh: true, operations }, pair, new Map(), new Map());
+      expect({ difference, ended }).toEqual({});
+    } finally {
+      await pair.dispose();
+    }
+  },
+);
 
 it('Kontiki answers random histories as etcd does', async () => {
   const summary = await runDifftest({
