@@ -11,9 +11,9 @@
  * Locks, elections, the JSON gateway, the console and embedded members all write through the KV service, and so through here.
  */
 import { NOSPACE } from '@kontiki/cluster';
-import { type PutRequestView, rpc } from '@kontiki/proto';
+import { type EncodedOperation, type PutRequestView, rpc } from '@kontiki/proto';
 import { checkDelete, checkPut, checkTxn } from '@kontiki/rules';
-import { toLatin1 } from '@kontiki/std';
+import { concat, toLatin1 } from '@kontiki/std';
 import { putsOf } from '../apply/puts-of.js';
 import { costOfKey, costOfLease, costOfPut, costOfTxn } from '../apply/quota.js';
 import type { Waiter } from '../apply/waiter.js';
@@ -58,7 +58,7 @@ export class WriteAdmission {
       ? this.#quotas.tryPut(toLatin1(call.message, keyStart, keyEnd), bytes, call, waiter)
       : waiter;
     if (admitted === undefined) void this.#submitLater(operation, call, waiter);
-    else member.consensus.submit(operation, call.message, admitted, call.by);
+    else this.#log(operation, call.message, call, admitted);
   }
 
   put(request: rpc.PutRequest, call: WriteCall, waiter: Waiter): void {
@@ -82,7 +82,7 @@ export class WriteAdmission {
   deleteRange(request: rpc.DeleteRangeRequest, call: WriteCall, waiter: Waiter): void {
     checkDelete(request);
     checkDeletes(this.#member, request);
-    this.#member.consensus.submit('deleteRange', rpc.DeleteRangeRequest.encode(request).finish(), waiter, call.by);
+    this.#log('deleteRange', rpc.DeleteRangeRequest.encode(request).finish(), call, waiter);
   }
 
   #mayEvadeAlarm(request: rpc.TxnRequest): boolean {
@@ -107,13 +107,16 @@ export class WriteAdmission {
     else this.#propose(request, call, admitted);
   }
 
-  #propose(request: rpc.PutRequest | rpc.TxnRequest, { by }: WriteCall, admitted: Waiter): void {
-    const { consensus, membership } = this.#member;
-    if ('key' in request) return consensus.submit('put', rpc.PutRequest.encode(request).finish(), admitted, by);
-    const { txn, waiter } = mayHaveEtcdUpTo(6, membership)
+  #propose(request: rpc.PutRequest | rpc.TxnRequest, call: WriteCall, admitted: Waiter): void {
+    if ('key' in request) return this.#log('put', rpc.PutRequest.encode(request).finish(), call, admitted);
+    const { txn, waiter } = mayHaveEtcdUpTo(6, this.#member.membership)
       ? withRevisionChecks(request, admitted)
       : { txn: request, waiter: admitted };
-    consensus.submit('txn', rpc.TxnRequest.encode(txn).finish(), waiter, by);
+    this.#log('txn', rpc.TxnRequest.encode(txn).finish(), call, waiter);
+  }
+
+  #log(operation: EncodedOperation, body: Uint8Array, { traceField, by }: WriteCall, waiter: Waiter): void {
+    this.#member.consensus.submit(operation, traceField === undefined ? body : concat([body, traceField]), waiter, by);
   }
 
   async #submitLater(operation: Operation, call: WriteCall, waiter: Waiter): Promise<void> {

@@ -138,6 +138,7 @@ it('the quota applies to puts in nested transactions', () => {
   const full = {
     ...member,
     consensus: { ...member.consensus, submit() {} },
+    membership: { clusterVersion: '3.7.0' },
     autopilot: { notify() {} },
     quota: { isDiskFull: () => false, admits: () => false },
   };

@@ -42,6 +42,8 @@ export interface UnaryCall extends Call {
   readonly deadlineMs?: number;
   /** The encoded request. Must not be kept after the call has ended. */
   readonly message: Uint8Array;
+  /** Of a traced write: the encoded field that is appended to its request in the log. */
+  readonly traceField?: Uint8Array | undefined;
   /** Monotonic time of the arrival. */
   readonly startedMs: number;
   /** The authenticated caller; `undefined` while authentication is disabled. */

@@ -104,6 +104,10 @@ class GrpcUnaryCall extends GrpcCall implements UnaryCall {
     return this.#detached ?? this.#raw.message;
   }
 
+  get traceField(): Uint8Array | undefined {
+    return (this.#raw as Pick<UnaryCall, 'traceField'>).traceField;
+  }
+
   get by(): Identity | undefined {
     return this.#authorization?.by;
   }

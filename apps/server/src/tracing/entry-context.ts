@@ -13,9 +13,9 @@ export const CONTEXT_BYTES: number = MARKER.length + TRACE_ID_BYTES + SPAN_ID_BY
 /** The header of the entry follows the request, with the name of the user. */
 const MAX_HEADER_BYTES = 512;
 
-/** @returns a copy of the encoded request with the position */
-export function withContext(request: Uint8Array, { traceId, spanId }: SpanContext): Uint8Array {
-  return Buffer.concat([request, MARKER, traceId, spanId]);
+/** @returns the encoded field, to be appended to an encoded request */
+export function contextField({ traceId, spanId }: SpanContext): Uint8Array {
+  return Buffer.concat([MARKER, traceId, spanId]);
 }
 
 /** The position in the log entry of a traced request. */

@@ -60,11 +60,13 @@ class TracedCall<Call extends CallInfo> implements CallInfo {
 
 export class TracedUnaryCall extends TracedCall<UnaryCall> implements UnaryCall {
   message: Uint8Array;
+  /** See `UnaryCall` in `rpc/service.ts`. */
+  readonly traceField: Uint8Array | undefined;
 
-  /** @param message  replaces that of the call */
-  constructor(call: UnaryCall, message: Uint8Array, ended: (code: number, details: string) => void) {
+  constructor(call: UnaryCall, traceField: Uint8Array | undefined, ended: (code: number, details: string) => void) {
     super(call, ended);
-    this.message = message;
+    this.message = call.message;
+    this.traceField = traceField;
   }
 
   respond(...parts: Uint8Array[]): void {

@@ -6,7 +6,7 @@ import { ManualClock } from '@kontiki/std/testing';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fieldsOf } from '../testing/protobuf-fields.js';
-import { contextOf, withContext } from './entry-context.js';
+import { contextField, contextOf } from './entry-context.js';
 import { encodeSpans } from './otlp.js';
 import { parseTraceparent, type Span, SpanKind } from './span.js';
 import { Tracer } from './tracer.js';
@@ -44,7 +44,7 @@ describe('the entry of a traced request', () => {
     fc.assert(
       fc.property(bytes, bytes, fc.uint8Array({ maxLength: 400 }), (key, value, header) => {
         const request = rpc.PutRequest.encode(rpc.PutRequest.create({ key, value })).finish();
-        const traced = withContext(request, context);
+        const traced = Buffer.concat([request, contextField(context)]);
         const entry = new Uint8Array(maxEntryBytes(traced.length));
         const end = writeOperation(entry, 0, 'put', traced, 1, 2);
         expect(contextOf(entry.subarray(0, end))).toEqual(context);
@@ -68,11 +68,11 @@ function tracerOf(samplesPerMillion: number): { readonly tracer: Tracer; readonl
   return { tracer, spans };
 }
 
-/** Makes a call whose handler fails with these. @returns the request that the handler got */
+/** Makes a call whose handler fails with these. @returns the request with its trace field */
 function call(tracer: Tracer, path: string, traceparent?: string, message = new Uint8Array(3)): Uint8Array {
   let seen: Uint8Array = message;
-  const handle = (traced: UnaryCall): void => {
-    seen = traced.message;
+  const handle = (traced: UnaryCall & { readonly traceField?: Uint8Array }): void => {
+    seen = Buffer.concat([traced.message, traced.traceField ?? new Uint8Array(0)]);
     traced.fail(14, 'no leader');
   };
   const method = tracer.method(path, { kind: 'unary', handle });
@@ -124,7 +124,7 @@ describe('entries', () => {
       },
       restore: async () => {},
     });
-    const traced = withContext(new Uint8Array(5), context);
+    const traced = Buffer.concat([new Uint8Array(5), contextField(context)]);
     const entries = [1, 2, 3, 4, 5, 6].map(
       (index): Entry => ({
         index,

@@ -1,7 +1,7 @@
 import type { Method, StreamCall, UnaryCall } from '@kontiki/grpc';
 import type { Applied, AsyncStateMachine, Entry, LogWriter } from '@kontiki/raft';
 import type { Clock, Random } from '@kontiki/std';
-import { CONTEXT_BYTES, contextOf, withContext } from './entry-context.js';
+import { CONTEXT_BYTES, contextField, contextOf } from './entry-context.js';
 import { parseTraceparent, type Span, type SpanContext, SpanKind } from './span.js';
 import { TracedStreamCall, TracedUnaryCall } from './traced-call.js';
 import type { Tracing } from './tracing.js';
@@ -99,8 +99,8 @@ export class Tracer implements Omit<Tracing, 'close'> {
     if (context === undefined) return call;
     const { maxRequestBytes } = this.#options;
     const fits = call.message.length + 2 * CONTEXT_BYTES <= maxRequestBytes;
-    const message = isLogged && fits ? withContext(call.message, context.own) : call.message;
-    return new TracedUnaryCall(call, message, this.#recorder(path, context));
+    const traceField = isLogged && fits ? contextField(context.own) : undefined;
+    return new TracedUnaryCall(call, traceField, this.#recorder(path, context));
   }
 
   #stream(path: string, call: StreamCall): StreamCall {
