@@ -18,7 +18,7 @@ beforeEach((context) => {
   }
 });
 
-// Random histories seldom come to this, so they would not show that a new etcd crashes with other words.
+// Random histories seldom come to this.
 it.each(['ignoreValue', 'ignoreLease'])(
   'does not send etcd a put with %s of a deleted key, which would crash it',
   async (flag) => {
