@@ -18,6 +18,7 @@ import type { Output } from './output.js';
 import type { PlainHttpHandler } from './plain-http.js';
 import type { ResponseSender } from './response-sender.js';
 import type { ServerContext } from './server-context.js';
+import { SilenceTimer } from './silence-timer.js';
 
 export interface ConnectionOptions {
   readonly shared: ServerContext;
@@ -25,6 +26,8 @@ export interface ConnectionOptions {
   readonly identity?: string | undefined;
   readonly httpHandler?: PlainHttpHandler | undefined;
   readonly nowMs: number;
+  /** Silence after which a PING is sent whose answer is not awaited. Default: none is sent. */
+  readonly maxSilenceMs?: number | undefined;
   /** There is output, or the connection has ended. Must not call back into the connection. */
   wake(): void;
   /** There is output that can wait a few milliseconds for other output. Default: {@link wake}. */
@@ -61,6 +64,7 @@ export class Connection implements FrameHandlerHost {
   readonly #reader: FrameReader;
   readonly #sender: ResponseSender;
   readonly #floods: FloodGuard;
+  readonly #silence: SilenceTimer;
   #nowMs: number;
   #endedReason: string | undefined;
 
@@ -69,7 +73,8 @@ export class Connection implements FrameHandlerHost {
   #forceEndAtMs: number = Number.POSITIVE_INFINITY;
   #messagesCheckedMs: number;
 
-  constructor({ shared, peer, identity, httpHandler, nowMs, wake, wakeLater, flushNow }: ConnectionOptions) {
+  constructor(options: ConnectionOptions) {
+    const { shared, peer, identity, httpHandler, nowMs, wake, wakeLater, flushNow } = options;
     const { limits } = shared;
     this.peer = peer;
     this.#shared = shared;
@@ -77,6 +82,7 @@ export class Connection implements FrameHandlerHost {
     this.#wake = wake;
     this.#nowMs = this.#messagesCheckedMs = nowMs;
     this.timeouts = new ConnectionTimeouts(limits, nowMs);
+    this.#silence = new SilenceTimer(options.maxSilenceMs, nowMs);
     this.#floods = new FloodGuard(limits);
     this.pings = new PingPolicy(limits);
     this.calls = new CallTable({
@@ -154,6 +160,7 @@ export class Connection implements FrameHandlerHost {
   receive(chunk: Buffer, nowMs: number): void {
     this.#nowMs = this.#frames.nowMs = nowMs;
     this.timeouts.seen(nowMs);
+    this.#silence.seen(nowMs);
     this.#reader.read(chunk);
     this.calls.endOfInput();
     if (this.#reader.midFrame || this.#frames.midHeaderBlock) this.timeouts.frameIncomplete(nowMs);
@@ -174,7 +181,9 @@ export class Connection implements FrameHandlerHost {
     }
     const due = this.timeouts.due(nowMs, this.calls.size, this.#isDraining);
     if (due?.kind === 'end') return this.closeForLimit(due.limit, due.code);
-    if (due?.kind === 'ping') this.#sender.writer.frame(FrameType.Ping, 0, 0, KEEPALIVE_PING);
+    // A congested socket has data in flight already.
+    const isSilent = this.#silence.due(nowMs) && !this.congested;
+    if (due?.kind === 'ping' || isSilent) this.#sender.writer.frame(FrameType.Ping, 0, 0, KEEPALIVE_PING);
     if (due?.kind === 'drain') {
       const graceMs = due.limit === 'maxAgeMs' ? this.#limits.maxAgeGraceMs : Number.POSITIVE_INFINITY;
       this.drain(nowMs, due.limit, graceMs);

@@ -12,7 +12,15 @@ import type { Budget } from './guards.js';
 import { PREFIX_BYTES, writeMessageHead, writePrefix } from './message.js';
 import type { MessagePieces, OutgoingMessage } from './method.js';
 import type { BlockPool } from './output.js';
-import { CHUNK_BYTES, MAX_COPIED_BYTES, QueueEncoder, queueMessage, type SendQueue } from './send-queue.js';
+import {
+  CHUNK_BYTES,
+  MAX_COPIED_BYTES,
+  QueueEncoder,
+  queueBatch,
+  queueMessage,
+  queuePrefix,
+  type SendQueue,
+} from './send-queue.js';
 
 /** Longer frames are allowed by some peers, but would delay the other streams. */
 const MAX_DATA_BYTES = 64 * 1024;
@@ -187,15 +195,14 @@ export class DataSender<Stream extends OutgoingStream> {
   queueFramed(stream: Stream, messages: Uint8Array | OutgoingMessage): void {
     if (messages.byteLength === 0) return;
     const bytes = 'writeTo' in messages ? this.encode(messages) : messages;
-    (stream.queue ??= []).push(bytes);
-    stream.queuedBytes += bytes.length;
+    queueBatch(stream, bytes);
     this.queued.reserve(bytes.length);
     this.#send(stream);
   }
 
   /** Queues the last message of a stream, which is encoded as it is sent. */
   queuePieces(stream: Stream, pieces: MessagePieces, length: number): void {
-    queueMessage(stream, [], length);
+    queuePrefix(stream, length);
     this.#encoder.queueRest(stream, pieces, length);
     this.queued.reserve(length + PREFIX_BYTES);
     this.#send(stream);

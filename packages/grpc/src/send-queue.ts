@@ -4,11 +4,14 @@ import { FRAME_HEADER_BYTES, FrameType, writeFrameHeader } from './frame.js';
 import { PREFIX_BYTES, writePrefix } from './message.js';
 import type { MessagePieces, OutgoingMessage } from './method.js';
 import type { BlockPool, Output } from './output.js';
+import { isPacked, packFramed, packMessage } from './packed-messages.js';
 
 /** Message parts up to this length are copied into an output block; longer ones are passed to the socket. */
 export const MAX_COPIED_BYTES = 4096;
 /** A long message is encoded in chunks of this length, which fit one pool block and a processor's cache. */
 export const CHUNK_BYTES: number = 128 * 1024;
+/** A longer batch is not copied, because streams may share it, and its array adds little to its size. */
+const MAX_PACKED_BATCH_BYTES = 512;
 const MIN_POOLED_BYTES = 8 * 1024;
 /** Queued messages up to this length are encoded at once. Longer ones would block the event loop. */
 const MAX_ENCODED_AHEAD_BYTES = 1024 * 1024;
@@ -28,12 +31,29 @@ export interface SendQueue {
 
 /** Appends a message and its prefix. */
 export function queueMessage(stream: SendQueue, parts: readonly Uint8Array[], length: number): void {
+  if (length > MAX_COPIED_BYTES) {
+    queuePrefix(stream, length);
+    for (const part of parts) if (part.length > 0) stream.queue!.push(part);
+    return;
+  }
+  packMessage((stream.queue ??= []), parts, length);
+  stream.queuedBytes += length + PREFIX_BYTES;
+}
+
+/** Appends the prefix of a message, and counts the whole message. Its bytes must follow. */
+export function queuePrefix(stream: SendQueue, length: number): void {
   const prefix = new Uint8Array(PREFIX_BYTES);
   writePrefix(prefix, 0, length);
-  stream.queue ??= [];
-  stream.queue.push(prefix);
-  for (const part of parts) if (part.length > 0) stream.queue.push(part);
+  (stream.queue ??= []).push(prefix);
   stream.queuedBytes += length + PREFIX_BYTES;
+}
+
+/** Appends messages that have their prefixes already. */
+export function queueBatch(stream: SendQueue, messages: Uint8Array): void {
+  // The first batch is normally sent at once.
+  if (stream.queue !== undefined && messages.length <= MAX_PACKED_BATCH_BYTES) packFramed(stream.queue, messages);
+  else (stream.queue ??= []).push(messages);
+  stream.queuedBytes += messages.length;
 }
 
 /** Encodes queued messages into pool blocks, and moves them to the output of the connection. */
@@ -93,7 +113,7 @@ export class QueueEncoder {
       let end = start;
       if (frameRestBytes === 0 && stream.messageRestBytes === 0) {
         end = writeBatchFrames(output, streamId, part, start, Math.min(part.length, start + room), MAX_COPIED_BYTES);
-        if (end > start && part.length > MAX_COPIED_BYTES) this.hasCopiedBatch = true;
+        if (end > start && part.length > MAX_COPIED_BYTES && !isPacked(part)) this.hasCopiedBatch = true;
       }
       if (end === start) {
         if (frameRestBytes === 0) {

@@ -32,6 +32,8 @@ const clock = systemClock;
 const GRACE_MS = 1000;
 /** What servers accept beyond their limit for requests, in order to answer with their own error. */
 const OVERHEAD_BYTES = 512 * 1024;
+/** Output that is copied for one slow client. Further events wait where clients share them. */
+const STREAM_BUFFER_BYTES = 32 * 1024;
 const MAX_STREAMS = 2 ** 31 - 1;
 
 /**
@@ -87,6 +89,7 @@ async function start(values: Values, log: Logger, stopSteps: CleanupStack): Prom
     limits: {
       maxReceiveBytes: maxSendBytes + (maxSendBytes === DEFAULT_MAX_SEND_BYTES ? OVERHEAD_BYTES : 0),
       maxConcurrentStreams: Math.min(values['max-concurrent-streams'] || MAX_STREAMS, MAX_STREAMS),
+      streamHighWaterBytes: STREAM_BUFFER_BYTES,
       keepaliveIntervalMs: intervalMs > 0 ? intervalMs : Number.POSITIVE_INFINITY,
       ...(values['grpc-keepalive-timeout'] > 0 && { keepaliveTimeoutMs: values['grpc-keepalive-timeout'] }),
     },
@@ -130,6 +133,8 @@ async function start(values: Values, log: Logger, stopSteps: CleanupStack): Prom
   const options = { clock, logger: log, tls: handshaker?.handshaker, connectionLimit: ConnectionLimit.ofProcess(idle) };
   const listeners = [await listen(clientUrls, handlers, options)];
   stopSteps.push(async () => {
+    // Watch streams stay open for the grace period, in which the notifications arrive.
+    watches.notifyProgress();
     await Promise.all([
       grpc.drain(GRACE_MS),
       ...[http, metrics, metricsOverHttp2, ...listeners].map((each) => each.close(GRACE_MS)),

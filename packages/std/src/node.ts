@@ -4,7 +4,7 @@
  *
  * @packageDocumentation
  */
-export { enableKeepAlive } from './adapters/keep-alive.js';
+export { enableKeepAlive, maxSilenceMs } from './adapters/keep-alive.js';
 export { findLockHolder, lockWithoutSocket } from './adapters/node-directory-lock.js';
 export { nodeFileSystem, nonBlockingFileSystem } from './adapters/node-file-system.js';
 export { ProcessSignals, type ProcessSignalsOptions, type SignalTarget } from './adapters/process-signals.js';

@@ -1,6 +1,7 @@
 import type * as grpcJs from '@grpc/grpc-js';
 import { type CallInfo, type MessageSource, type OutgoingMessage, type Status, StatusCode } from '@kontiki/grpc';
 import type { Clock } from '@kontiki/std';
+import { ResponseQueue } from './response-queue.js';
 
 export type GrpcJs = typeof grpcJs;
 
@@ -14,6 +15,7 @@ export interface CallConnection {
   readonly peer: string;
   readonly identity: string | undefined;
   readonly maxResponseBytes: number;
+  readonly streamHighWaterBytes: number;
   /** Counts responses that are in memory; negative when they have left it. */
   addQueued(bytes: number): void;
   onHandlerError(path: string, error: unknown): void;
@@ -47,18 +49,26 @@ export abstract class GrpcJsCall implements CallInfo {
   #onCancel: (() => void)[] = [];
   #reader: ((message: Uint8Array | undefined) => void) | undefined;
   #isHalfClosed = false;
-  #queuedBytes = 0;
+  readonly #responses: ResponseQueue;
 
   constructor(path: string, call: LibraryCall, connection: CallConnection) {
     this.path = path;
     this.#call = call;
     this.#connection = connection;
+    this.#responses = new ResponseQueue({
+      send: (message, onSent) => call.sendMessage(message, onSent),
+      onChange: (bytes) => {
+        connection.addQueued(bytes);
+        if (bytes < 0) this.changed();
+      },
+    });
     const timeoutMs = Number(call.getDeadline()) - Date.now();
     const hasOverflowed = timeoutMs < OVERFLOWED_MS;
     this.deadlineMs = hasOverflowed ? Number.POSITIVE_INFINITY : connection.clock.monotonic() + timeoutMs;
     // grpc-js ends a call by itself after its deadline or a request that is too large. It reports that only when the
     // client has read all responses, and until then the handler would go on.
-    this.#sendStatus = call.sendStatus.bind(call);
+    const sendStatus = call.sendStatus.bind(call);
+    this.#sendStatus = (status) => this.#responses.whenEmpty(() => sendStatus(status));
     call.sendStatus = (status) => {
       if (hasOverflowed && status.code === connection.grpc.status.DEADLINE_EXCEEDED) return;
       const details = ETCD_TEXTS.reduce((text, [theirs, etcds]) => text.replace(theirs, etcds), status.details);
@@ -89,7 +99,7 @@ export abstract class GrpcJsCall implements CallInfo {
       // Also after a status was sent.
       onCancel: () => {
         this.#leave('cancelled');
-        this.#release(this.#queuedBytes);
+        this.#responses.clear();
       },
     });
   }
@@ -134,20 +144,21 @@ export abstract class GrpcJsCall implements CallInfo {
     return this.#state === 'open';
   }
 
-  /** Responses that the socket has not accepted. */
+  /** The memory of the responses that the socket has not accepted. */
   protected get queuedBytes(): number {
-    return this.#queuedBytes;
+    return this.#responses.bytes;
   }
 
   protected send(parts: readonly Uint8Array[]): void {
+    if (this.isOpen) this.#responses.push(parts.length === 1 ? parts[0]! : Buffer.concat(parts));
+  }
+
+  protected sendFramed(messages: Uint8Array | OutgoingMessage): void {
     if (!this.isOpen) return;
-    const [only] = parts;
-    const message =
-      parts.length === 1 ? Buffer.from(only!.buffer, only!.byteOffset, only!.length) : Buffer.concat(parts);
-    const { length } = message;
-    this.#queuedBytes += length;
-    this.#connection.addQueued(length);
-    this.#call.sendMessage(message, () => this.#release(Math.min(length, this.#queuedBytes)));
+    if (messages instanceof Uint8Array) return this.#responses.pushFramed(messages);
+    const bytes = Buffer.allocUnsafeSlow(messages.byteLength);
+    messages.writeTo(bytes, 0);
+    this.#responses.pushFramed(bytes);
   }
 
   protected sendWith(message: OutgoingMessage): void {
@@ -204,12 +215,6 @@ export abstract class GrpcJsCall implements CallInfo {
     const reader = this.#reader;
     this.#reader = undefined;
     reader?.(message);
-  }
-
-  #release(bytes: number): void {
-    this.#queuedBytes -= bytes;
-    this.#connection.addQueued(-bytes);
-    this.changed();
   }
 
   #leave(state: 'ended' | 'cancelled'): void {

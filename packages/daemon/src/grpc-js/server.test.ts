@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { type ClientHttp2Session, type ClientHttp2Stream, connect, constants } from 'node:http2';
-import { type AddressInfo, connect as connectTcp, createServer } from 'node:net';
+import { type AddressInfo, connect as connectTcp, createServer, Socket } from 'node:net';
 import type { MessageSource, Method, StreamCall, UnaryCall } from '@kontiki/grpc';
 import { noopLogger } from '@kontiki/std';
 import { systemClock } from '@kontiki/std/node';
@@ -100,6 +100,47 @@ function sourceOf(byteLength: number): MessageSource & { readBytes: number } {
     },
   };
 }
+
+it('counts the memory of tiny responses, and sends them in order before the status', async () => {
+  const served = await serve();
+  const client = call(served, 'Stream');
+  const stream = await arrived(served.streams);
+  const usedBytes = (): number => {
+    for (let i = 0; i < 2; i++) gc!();
+    const { heapUsed, arrayBuffers } = process.memoryUsage();
+    return heapUsed + arrayBuffers;
+  };
+  const before = usedBytes();
+  const sent: Buffer[] = [];
+  for (let i = 0; i < 10_000; i++) stream.write(Uint8Array.of(i));
+  expect(usedBytes() - before).toBeLessThan(1.5 * served.engine.queuedBytes);
+  for (let i = 0; i < 10_000; i++) sent.push(frame(1).fill(i, 5));
+  sent.push(frame(2), frame(0), frame(3));
+  stream.writeFramed!(Buffer.concat(sent.slice(-3)));
+  stream.end();
+  const received: Buffer[] = [];
+  const finished = client.finish();
+  client.stream.on('data', (data: Buffer) => received.push(data));
+  expect(await finished).toMatchObject({ code: 0 });
+  expect(Buffer.concat(received).equals(Buffer.concat(sent))).toBe(true);
+  await expect.poll(() => served.engine.queuedBytes).toBe(0);
+});
+
+it('pings a silent client within each minute if Node cannot space its TCP keep-alive probes', async () => {
+  const { setKeepAlive } = Socket.prototype;
+  Socket.prototype.setKeepAlive = function (this: Socket, enable?: boolean, idleMs?: number): Socket {
+    return setKeepAlive.call(this, enable, idleMs);
+  };
+  onTestFinished(() => {
+    Socket.prototype.setKeepAlive = setKeepAlive;
+  });
+  const clock = new ManualClock();
+  const served = await serve({ clock });
+  call(served, 'Stream');
+  const stream = await arrived(served.streams);
+  for (let i = 0; i < 20; i++) await Promise.all([once(served.session, 'ping'), clock.advance(60_000)]);
+  expect(stream.cancelled).toBe(false);
+});
 
 it('pauses the handler of a stream until its client reads', async () => {
   const served = await serve();

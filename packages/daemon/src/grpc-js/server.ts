@@ -1,6 +1,7 @@
 import type { Socket } from 'node:net';
 import type { ConnectionInjector, ServerOptions } from '@grpc/grpc-js';
 import { DEFAULT_LIMITS, StatusCode } from '@kontiki/grpc';
+import { maxSilenceMs } from '@kontiki/std/node';
 import { remoteAddressOf } from '../address/remote-address.js';
 import type { GrpcEngine, GrpcEngineOptions } from '../grpc/engine.js';
 import type { GrpcJs, LibraryCall } from './call.js';
@@ -75,6 +76,8 @@ export class GrpcJsServer implements GrpcEngine {
     const injector = createInjector(server, ServerCredentials.createInsecure(), {
       ...DEFAULT_LIMITS,
       clock,
+      // A unix socket has no address, and no outages.
+      maxSilenceMs: socket.remoteAddress === undefined ? Number.POSITIVE_INFINITY : maxSilenceMs(),
       isStreaming: (path) => methods.get(path)?.kind === 'stream',
       onGoAway: () => {
         isGoingAway = true;
@@ -122,6 +125,7 @@ export class GrpcJsServer implements GrpcEngine {
       peer: remoteAddressOf(socket),
       identity,
       maxResponseBytes: this.#maxResponseBytes,
+      streamHighWaterBytes: limits.streamHighWaterBytes ?? DEFAULT_LIMITS.streamHighWaterBytes,
       largeResponses: new LargeResponses(),
       addQueued: (bytes) => {
         this.#queuedBytes += bytes;

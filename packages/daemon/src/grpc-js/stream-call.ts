@@ -1,14 +1,16 @@
-import { DEFAULT_LIMITS, type MessageSource, type OutgoingMessage, StatusCode, type StreamCall } from '@kontiki/grpc';
+import { type MessageSource, type OutgoingMessage, StatusCode, type StreamCall } from '@kontiki/grpc';
 import { type CallConnection, GrpcJsCall, type LibraryCall } from './call.js';
 
 /** A streaming call. Its handler is paused while the client does not read, and its client while the handler does not. */
 export class GrpcJsStreamCall extends GrpcJsCall implements StreamCall {
   readonly #open: (call: StreamCall) => void;
+  readonly #highWaterBytes: number;
   #draining: (() => void)[] = [];
 
   constructor(path: string, call: LibraryCall, connection: CallConnection, open: (call: StreamCall) => void) {
     super(path, call, connection);
     this.#open = open;
+    this.#highWaterBytes = connection.streamHighWaterBytes;
   }
 
   onMessage(take: (message: Uint8Array) => void | Promise<void>, end: () => void): void {
@@ -26,6 +28,11 @@ export class GrpcJsStreamCall extends GrpcJsCall implements StreamCall {
 
   writeWith(message: OutgoingMessage): boolean {
     this.sendWith(message);
+    return this.#hasRoom;
+  }
+
+  writeFramed(messages: Uint8Array | OutgoingMessage): boolean {
+    this.sendFramed(messages);
     return this.#hasRoom;
   }
 
@@ -54,6 +61,6 @@ export class GrpcJsStreamCall extends GrpcJsCall implements StreamCall {
   }
 
   get #hasRoom(): boolean {
-    return !this.isOpen || this.queuedBytes <= DEFAULT_LIMITS.streamHighWaterBytes;
+    return !this.isOpen || this.queuedBytes <= this.#highWaterBytes;
   }
 }

@@ -20,7 +20,12 @@ export interface GrpcEngineOptions extends Pick<GrpcServerOptions, 'methods' | '
   readonly limits: Partial<
     Pick<
       GrpcLimits,
-      'maxReceiveBytes' | 'maxConcurrentStreams' | 'maxUnaryCallsOfAll' | 'keepaliveIntervalMs' | 'keepaliveTimeoutMs'
+      | 'maxReceiveBytes'
+      | 'maxConcurrentStreams'
+      | 'maxUnaryCallsOfAll'
+      | 'streamHighWaterBytes'
+      | 'keepaliveIntervalMs'
+      | 'keepaliveTimeoutMs'
     >
   >;
 }

@@ -19,6 +19,7 @@ import { HpackError } from '../hpack/decoder.js';
 import { DEFAULT_LIMITS } from '../limits.js';
 import type { MessageOptions } from '../message.js';
 import type { BlockPool, Output } from '../output.js';
+import { SilenceTimer } from '../silence-timer.js';
 import { StatusCode } from '../status.js';
 import { CANCELLED, type ClientCall } from './call.js';
 import { ClientCallTable } from './client-call-table.js';
@@ -33,6 +34,8 @@ export interface ClientConnectionOptions extends RequestEncoderOptions {
   /** Stream ids that one connection may use. */
   readonly maxCalls: number;
   readonly keepalive: KeepaliveOptions;
+  /** Silence after which a frame is sent whose answer is not awaited. Default: none is sent. */
+  readonly maxSilenceMs?: number | undefined;
   readonly pool: BlockPool;
   readonly nowMs: number;
   /** There is output, or the connection has ended. Must not call back into the connection. */
@@ -66,6 +69,7 @@ export class ClientConnection implements FrameSink {
   readonly #calls: ClientCallTable;
   readonly #window = new ReceiveWindow(CONNECTION_WINDOW_BYTES);
   readonly #keepalive: Keepalive;
+  readonly #silence: SilenceTimer;
   #settingsReceived = false;
   /** Debug text of GOAWAY. */
   #goAwayReason: string | undefined;
@@ -77,6 +81,7 @@ export class ClientConnection implements FrameSink {
     this.#options = options;
     this.#reader = new FrameReader(this, { maxFrameBytes: DEFAULT_MAX_FRAME_BYTES, preface: false });
     this.#keepalive = new Keepalive(options.keepalive, options.nowMs);
+    this.#silence = new SilenceTimer(options.maxSilenceMs, options.nowMs);
     this.#writer = new FrameWriter(options.pool, () => options.wake());
     this.#calls = new ClientCallTable({ ...options, writer: this.#writer, onCallClosed: () => this.#onCallClosed() });
     this.#writer.output.appendUncopied(PREFACE);
@@ -154,6 +159,7 @@ export class ClientConnection implements FrameSink {
   /** @param chunk  bytes from the socket; must not be changed afterwards */
   receive(chunk: Buffer, nowMs: number): void {
     this.#keepalive.seen(nowMs);
+    this.#silence.seen(nowMs);
     this.#reader.read(chunk);
     this.#calls.deliver();
   }
@@ -164,6 +170,8 @@ export class ClientConnection implements FrameSink {
     const due = this.#keepalive.due(nowMs, this.#calls.size);
     if (due === 'ping') this.#writer.frame(FrameType.Ping, 0, 0, KEEPALIVE_PING);
     else if (due === 'give up') this.#fail(ErrorCode.NoError, 'the server does not answer pings');
+    // Empty SETTINGS instead of a PING: servers limit the pings of clients, to an interval that they do not announce.
+    else if (this.#silence.due(nowMs) && !this.congested) this.#writer.settings([]);
   }
 
   /** Cancels all calls and sends GOAWAY. */

@@ -1,10 +1,11 @@
 import { checkBytes, EMPTY } from '@kontiki/std';
 import { GrpcError } from '../errors.js';
-import { compact, isWholeMessage, PREFIX_BYTES } from '../message.js';
+import { isWholeMessage, PREFIX_BYTES } from '../message.js';
 import { queueMessage } from '../send-queue.js';
 import { type Status, StatusCode } from '../status.js';
 import { CANCELLED, ClientCall, type ClientCallConnection } from './call.js';
 import { GrpcCallError } from './call-error.js';
+import { Inbox } from './inbox.js';
 
 /** A call with messages in both directions. */
 export interface ClientStream {
@@ -37,11 +38,9 @@ export interface ClientStream {
 const HIGH_WATER_BYTES = 256 * 1024;
 
 export class StreamCall extends ClientCall implements ClientStream {
-  #inbox: Uint8Array[] = [];
+  readonly #inbox = new Inbox();
   /** Subtracted from the receive window. */
   #inboxWireBytes = 0;
-  /** Index of the first message that may still keep a larger buffer in memory. */
-  #compacted = 0;
   #deliveryScheduled = false;
   #inParts = false;
   #resolve: ((messages: readonly Uint8Array[] | undefined) => void) | undefined;
@@ -69,7 +68,7 @@ export class StreamCall extends ClientCall implements ClientStream {
   }
 
   cancel(): void {
-    this.#inbox = [];
+    this.#inbox.clear();
     this.cancelWith(CANCELLED);
   }
 
@@ -77,7 +76,7 @@ export class StreamCall extends ClientCall implements ClientStream {
     if (this.#resolve !== undefined) {
       return Promise.reject(new GrpcError('GRPC_MISUSED', `${this.path} is being received from already`));
     }
-    if (this.#inbox.length > 0) return Promise.resolve(this.#takeInbox());
+    if (!this.#inbox.isEmpty) return Promise.resolve(this.#takeInbox());
     if (this.#failure !== undefined) return Promise.reject(this.#failure);
     if (this.closed) return Promise.resolve(undefined);
     return new Promise((resolve, reject) => {
@@ -87,7 +86,7 @@ export class StreamCall extends ClientCall implements ClientStream {
   }
 
   receiveParts(): Promise<readonly Uint8Array[] | undefined> {
-    if (!this.#inParts && (this.midMessage || this.#inbox.length > 0)) {
+    if (!this.#inParts && (this.midMessage || !this.#inbox.isEmpty)) {
       return Promise.reject(new GrpcError('GRPC_MISUSED', `${this.path} has received whole messages already`));
     }
     this.#inParts = true;
@@ -121,16 +120,13 @@ export class StreamCall extends ClientCall implements ClientStream {
 
   override deliver(): void {
     this.#deliveryScheduled = false;
-    if (this.#inbox.length === 0) return;
+    if (this.#inbox.isEmpty) return;
     const resolve = this.#resolve;
     if (resolve !== undefined) {
       this.#resolve = this.#reject = undefined;
       return resolve(this.#takeInbox());
     }
-    // A waiting message must not keep a whole socket chunk in memory.
-    for (; this.#compacted < this.#inbox.length; this.#compacted++) {
-      this.#inbox[this.#compacted] = compact(this.#inbox[this.#compacted]!);
-    }
+    this.#inbox.compact();
   }
 
   onDrain(): void {
@@ -154,9 +150,8 @@ export class StreamCall extends ClientCall implements ClientStream {
   }
 
   #takeInbox(): readonly Uint8Array[] {
-    const messages = this.#inbox;
-    this.#inbox = [];
-    this.#inboxWireBytes = this.#compacted = 0;
+    const messages = this.#inbox.take();
+    this.#inboxWireBytes = 0;
     this.releaseWindow(0);
     return messages;
   }

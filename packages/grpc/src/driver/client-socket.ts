@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import type { ConnectionOptions } from 'node:tls';
 import { type Clock, messageOf, type Timer } from '@kontiki/std';
-import { enableKeepAlive } from '@kontiki/std/node';
+import { enableKeepAlive, maxSilenceMs } from '@kontiki/std/node';
 import type { Address } from '../client/address.js';
 import { ClientConnection, type ClientConnectionOptions } from '../client/connection.js';
 import { compactChunk } from './compact-chunk.js';
@@ -47,6 +47,7 @@ export class ClientSocket {
     this.connection = new ClientConnection({
       ...options,
       nowMs: clock.monotonic(),
+      maxSilenceMs: 'host' in options.address ? maxSilenceMs() : undefined,
       wake: () => void setImmediate(() => this.#flush()),
       onAvailabilityChange: () => options.onAvailabilityChange(this.connection),
     });

@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net';
 import type { Clock } from '@kontiki/std';
+import { maxSilenceMs } from '@kontiki/std/node';
 import { Connection } from '../connection.js';
 import type { Budget } from '../guards.js';
 import type { GrpcLimits } from '../limits.js';
@@ -95,6 +96,8 @@ export class ServerSocket implements WaitingConnection {
       identity,
       httpHandler: web,
       nowMs: host.clock.monotonic(),
+      // A unix socket has no address, and no outages.
+      maxSilenceMs: socket.remoteAddress === undefined ? undefined : maxSilenceMs(),
       wake: () => {
         if (!isConstructing) host.scheduleFlush(this);
       },

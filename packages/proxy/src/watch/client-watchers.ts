@@ -5,14 +5,13 @@ import { unavailable } from '../call-errors.js';
 import { decodeRequest } from '../decode-request.js';
 import type { StreamDependencies } from '../resuming-stream.js';
 import { metadataOf } from '../upstream.js';
+import { ClientOutput } from './client-output.js';
 import type { Subscriber, WatchHub } from './watch-hub.js';
 import { NO_WATCHER, type Watcher, WatchStream } from './watch-stream.js';
 import type { WatchUpdate } from './watch-update.js';
 
 /** Requests for watchers that may wait for their response before reading from the client is paused. */
 const MAX_UNANSWERED = 1000;
-/** Output for a client whose buffer is full, above which its watchers leave the hub. */
-const MAX_BACKLOG_BYTES = 1024 * 1024;
 const DUPLICATE_ID = 'mvcc: duplicate watch ID provided on the WatchStream';
 
 interface ClientWatcher extends Watcher, Subscriber {
@@ -34,6 +33,7 @@ interface ClientWatcher extends Watcher, Subscriber {
  */
 export class ClientWatchers {
   readonly #call: StreamCall;
+  readonly #output: ClientOutput;
   readonly #hub: WatchHub;
   readonly #dependencies: StreamDependencies;
   readonly #ended = new Deferred<void>();
@@ -42,6 +42,8 @@ export class ClientWatchers {
   /** By id. */
   readonly #watchers = new Map<bigint, ClientWatcher>();
   readonly #subscribed = new Set<ClientWatcher>();
+  /** Watchers that have left the hub, and continue on the client's own stream when it has read its backlog. */
+  readonly #suspended = new Set<ClientWatcher>();
   /** Watchers that a compaction has ended. Clients cancel them all the same, so their ids are not given to others. */
   readonly #compactedIds = new Set<bigint>();
   #nextId = 0n;
@@ -50,14 +52,13 @@ export class ClientWatchers {
   #wantsProgress = false;
   /** Requests for progress that wait until all watchers have left the hub. */
   #postponedProgress = 0;
-  /** Bytes written since the client's buffer is full; 0 if it has room. */
-  #backlogBytes = 0;
   /** The one with the highest revision: the headers of a backlog have earlier ones. */
   #header: rpc.ResponseHeader | undefined;
   #closed = false;
 
   constructor(call: StreamCall, hub: WatchHub, dependencies: StreamDependencies) {
     this.#call = call;
+    this.#output = new ClientOutput(call);
     this.#hub = hub;
     this.#dependencies = dependencies;
   }
@@ -74,7 +75,14 @@ export class ClientWatchers {
       this.#closed = true;
       this.#stream?.close();
       for (const watcher of this.#watchers.values()) this.#hub.remove(watcher);
+      this.#suspended.clear();
+      this.#output.flush();
     }
+  }
+
+  /** See {@link WatchStream.notifyProgress}. The hub does so for its subscribers. */
+  notifyProgress(): void {
+    this.#stream?.notifyProgress();
   }
 
   async #readRequests(): Promise<void> {
@@ -93,7 +101,7 @@ export class ClientWatchers {
       if (request?.$case === 'createRequest') this.#create(request.value);
       else if (request?.$case === 'cancelRequest') this.#cancel(request.value.watchId);
       else if (request?.$case === 'progressRequest') this.#requestProgress();
-      await Promise.all([this.#stream?.drained(), call.drained()]);
+      await Promise.all([this.#stream?.drained(), this.#output.caughtUp()]);
     }
   }
 
@@ -101,7 +109,7 @@ export class ClientWatchers {
     this.#stream ??= new WatchStream(this.#dependencies, {
       metadata: metadataOf(this.#call),
       progress: ({ response, message }) => this.#write(response.header, message),
-      pause: () => (this.#backlogBytes > 0 ? this.#call.drained() : undefined),
+      pause: () => this.#output.caughtUp(),
       failed: (error) => this.#ended.reject(error),
     });
     return this.#stream;
@@ -117,7 +125,7 @@ export class ClientWatchers {
       answered: (response) => this.#answered(watcher, response),
       updated: (update) => {
         this.#deliver(watcher, update);
-        if (this.#backlogBytes === 0) this.#hub.advanced(watcher);
+        if (!this.#output.isBehind) this.#hub.advanced(watcher);
       },
       canceled: (response) => {
         if (response.compactRevision > 0) this.#compactedIds.add(watcher.id);
@@ -128,12 +136,13 @@ export class ClientWatchers {
       notResumed: ({ cancelReason }) => this.#ended.reject(unavailable(`cannot continue a watch: ${cancelReason}`)),
       subscribed: () => this.#subscribe(watcher),
       offer: (update) => {
-        if (this.#backlogBytes > MAX_BACKLOG_BYTES) return false;
+        if (this.#output.isFull) return false;
         this.#deliver(watcher, update);
         return true;
       },
       unsubscribed: () => {
-        this.#ownStream().add(watcher);
+        if (this.#output.isFull) this.#suspend(watcher);
+        else this.#ownStream().add(watcher);
         this.#unsubscribed(watcher);
       },
       failed: (error) => this.#ended.reject(error),
@@ -176,6 +185,7 @@ export class ClientWatchers {
 
   #remove(watcher: ClientWatcher): void {
     this.#watchers.delete(watcher.id);
+    this.#suspended.delete(watcher);
     this.#stream?.remove(watcher);
     this.#hub.remove(watcher);
     this.#unsubscribed(watcher);
@@ -183,11 +193,24 @@ export class ClientWatchers {
 
   #subscribe(watcher: ClientWatcher): void {
     this.#subscribed.add(watcher);
-    const stream = this.#stream!;
+    this.#suspended.delete(watcher);
+    const stream = this.#stream;
+    if (stream === undefined) return;
     stream.remove(watcher);
     if (stream.size > 0) return;
     stream.close();
     this.#stream = undefined;
+  }
+
+  /** A stream to a server would fill its window with events that the client does not read. */
+  #suspend(watcher: ClientWatcher): void {
+    this.#suspended.add(watcher);
+    if (this.#suspended.size > 1) return;
+    void this.#output.caughtUp()?.then(() => {
+      for (const each of this.#suspended) this.#ownStream().add(each);
+      this.#suspended.clear();
+      this.#forwardProgressRequests();
+    });
   }
 
   #unsubscribed(watcher: ClientWatcher): void {
@@ -203,7 +226,7 @@ export class ClientWatchers {
   }
 
   #forwardProgressRequests(): void {
-    if (this.#subscribed.size > 0) return;
+    if (this.#subscribed.size > 0 || this.#suspended.size > 0) return;
     for (; this.#postponedProgress > 0; this.#postponedProgress--) this.#stream?.requestProgress();
   }
 
@@ -219,15 +242,9 @@ export class ClientWatchers {
     this.#write(response.header, rpc.WatchResponse.encode(response).finish());
   }
 
-  #write(header: rpc.ResponseHeader | undefined, message: Uint8Array, ...more: Uint8Array[]): void {
+  #write(header: rpc.ResponseHeader | undefined, message: Uint8Array, idField?: Uint8Array): void {
     if (header !== undefined && header.revision >= (this.#header?.revision ?? 1)) this.#header = header;
-    if (this.#call.write(message, ...more)) return;
-    if (this.#backlogBytes === 0) {
-      void this.#call.drained().then(() => {
-        this.#backlogBytes = 0;
-      });
-    }
-    this.#backlogBytes += message.length;
+    this.#output.write(message, idField);
   }
 }
 

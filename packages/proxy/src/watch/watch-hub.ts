@@ -102,6 +102,11 @@ export class WatchHub {
     if (this.#progressTimer === undefined) this.#requestProgress();
   }
 
+  /** See {@link WatchStream.notifyProgress}. */
+  notifyProgress(): void {
+    this.#stream?.notifyProgress();
+  }
+
   #requestProgress(): void {
     this.#progressTimer = undefined;
     if (this.#leaving.size === 0) return;

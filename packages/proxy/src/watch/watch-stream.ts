@@ -64,6 +64,10 @@ export class WatchStream {
   #mayLag = false;
   #isProgressOwed = false;
   #progressTimer: Timer | undefined;
+  /** Repeats the request of {@link notifyProgress} until it is answered. */
+  #notifyTimer: Timer | undefined;
+  /** Requests of {@link notifyProgress} that may still be answered. */
+  #notifyRequests = 0;
 
   constructor(dependencies: StreamDependencies, options: WatchStreamOptions) {
     this.#dependencies = dependencies;
@@ -118,6 +122,20 @@ export class WatchStream {
     this.#repeatProgressRequest();
   }
 
+  /**
+   * Sends one progress notification to each watcher that has asked for them, as soon as the server confirms that the
+   * stream has all events up to its revision.
+   */
+  notifyProgress(): void {
+    if (![...this.#byWatcher.keys()].some(({ request }) => request.progressNotify)) return;
+    const request = (): void => {
+      this.#notifyRequests++;
+      this.#send({ $case: 'progressRequest', value: {} });
+    };
+    this.#notifyTimer ??= this.#dependencies.clock.every(PROGRESS_RETRY_MS, request);
+    request();
+  }
+
   /** Resolves when few enough requests wait to be sent. */
   drained(): Promise<void> {
     return this.#stream.drained();
@@ -125,6 +143,7 @@ export class WatchStream {
 
   close(): void {
     this.#progressTimer?.cancel();
+    this.#notifyTimer?.cancel();
     this.#stream.close();
   }
 
@@ -218,11 +237,22 @@ export class WatchStream {
   #progress(received: Received): void {
     // The server did not know all watchers when it responded.
     if (this.#resuming > 0) return this.#repeatProgressRequest();
+    const isRequested = this.#isProgressOwed || this.#notifyRequests === 0;
     this.#mayLag = this.#isProgressOwed = false;
     const revision = received.response.header?.revision ?? 0;
     for (const registration of this.#byId.values()) {
       if (registration.isCreated) registration.progressRevision = revision;
     }
-    this.#options.progress(received);
+    if (this.#notifyTimer !== undefined) this.#notify(new WatchUpdate([received]));
+    if (isRequested) this.#options.progress(received);
+    else this.#notifyRequests--;
+  }
+
+  #notify(update: WatchUpdate): void {
+    this.#notifyTimer?.cancel();
+    this.#notifyTimer = undefined;
+    for (const { watcher, isCreated } of [...this.#byId.values()]) {
+      if (isCreated && watcher.request.progressNotify) watcher.updated(update);
+    }
   }
 }

@@ -147,12 +147,65 @@ describe('equal watchers', () => {
     const [slow, fast] = (await world.sharing(2, 'a')) as [CheckingClient, CheckingClient];
     slow.stream.stopReading();
     for (let i = 0; i < 10; i++) await world.write('a');
-    expect([revisionsOf(slow).length, revisionsOf(fast).length]).toEqual([4, 10]);
+    expect([revisionsOf(slow).length, revisionsOf(fast).length]).toEqual([1, 10]);
+    // It has left the shared watcher, and gets no stream of its own before it reads.
+    expect([world.watches.shared.watchers, world.serverWatchers]).toEqual([0, 1]);
     slow.stream.resumeReading();
     await world.write('a');
     await world.write('a');
     world.expectComplete();
-    expect(world.serverWatchers).toBe(1);
+    expect([world.watches.shared.watchers, world.serverWatchers]).toEqual([1, 1]);
+  });
+
+  it('that have stalled get no progress before their events, and none of these after a cancellation', async () => {
+    const world = new World(300_000);
+    const clients = await world.sharing(3, 'a');
+    const [asking, cancelling] = clients as [CheckingClient, CheckingClient];
+    for (const { stream } of [asking, cancelling]) stream.stopReading();
+    for (let i = 0; i < 10; i++) await world.write('a');
+    asking.requestProgress();
+    cancelling.cancel(0n);
+    await world.settle();
+    for (const { stream } of clients) stream.resumeReading();
+    await world.settle();
+    world.expectComplete();
+    expect([progressOf(asking), cancelling.responses.at(-1)!.canceled, world.serverWatchers]).toEqual([[11], true, 2]);
+  });
+});
+
+describe.each([1, 2])('before the proxy stops (%i clients)', (count) => {
+  it('watchers that have asked for progress get the present revision once, after their events', async () => {
+    const world = new World();
+    const clients = await world.sharing(count, 'a', { progressNotify: true });
+    for (const client of clients) client.watch('c');
+    const others = await world.sharing(count, 'a');
+    world.history.changes.push(['a'], ['b'], ['b']);
+    world.watches.notifyProgress();
+    await world.settle();
+    for (const { responses } of clients) expect(responses.at(-1)).toMatchObject({ watchId: 0n });
+    expect([clients.map(progressOf), others.map(progressOf)]).toEqual([Array(count).fill([4]), Array(count).fill([])]);
+    world.expectComplete();
+  });
+
+  it('a watcher of a future revision gets nothing', async () => {
+    const world = new World();
+    const clients = await world.sharing(count, 'a', { progressNotify: true, startRevision: 9 });
+    world.watches.notifyProgress();
+    await world.settle();
+    expect(clients.flatMap(progressOf)).toEqual([]);
+  });
+
+  it('the last notification of a server that stops reaches the clients', async () => {
+    const world = new World();
+    const clients = await world.sharing(count, 'a', { progressNotify: true });
+    await world.write('b');
+    for (const model of world.models) {
+      model.notifyProgress();
+      model.transmit();
+    }
+    world.loseServers();
+    await world.settle();
+    expect(clients.map(progressOf)).toEqual(Array(count).fill([2]));
   });
 });
 

@@ -9,6 +9,7 @@ export class Watches {
   readonly shared: SharingCounts = { watchers: 0, events: 0 };
   readonly #dependencies: StreamDependencies;
   readonly #hubs = new Map<string, WatchHub>();
+  readonly #clients = new Set<ClientWatchers>();
 
   constructor(dependencies: StreamDependencies) {
     this.#dependencies = dependencies;
@@ -20,10 +21,21 @@ export class Watches {
     const hub = this.#hubs.get(key) ?? new WatchHub(this.#dependencies, headers, this.shared);
     this.#hubs.set(key, hub);
     hub.clients++;
+    const client = new ClientWatchers(call, hub, this.#dependencies);
+    this.#clients.add(client);
     try {
-      await new ClientWatchers(call, hub, this.#dependencies).serve();
+      await client.serve();
     } finally {
+      this.#clients.delete(client);
       if (--hub.clients === 0) this.#hubs.delete(key);
     }
+  }
+
+  /**
+   * Sends a progress notification to the synced watchers that have asked for them, after a round trip to their servers.
+   * A client that reconnects then continues from a recent revision, not from one that may be compacted.
+   */
+  notifyProgress(): void {
+    for (const each of [...this.#hubs.values(), ...this.#clients]) each.notifyProgress();
   }
 }
