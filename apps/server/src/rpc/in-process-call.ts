@@ -2,6 +2,7 @@ import type { CallInfo, MessageSource, OutgoingMessage, Status, StreamCall, Unar
 import { errors } from '@kontiki/proto';
 import { concat, EMPTY } from '@kontiki/std';
 import { LargeResponse } from '../reads/large-response.js';
+import { FramedMessages, PREFIX_BYTES } from './framed-messages.js';
 
 /** Properties of the request that the call belongs to. */
 export interface CallMetadata {
@@ -131,7 +132,8 @@ type Requests = Iterator<Uint8Array, undefined>;
 export class InProcessStreamCall extends InProcessCall implements StreamCall {
   #requests: Requests;
   readonly #more: (() => Promise<Requests | undefined>) | undefined;
-  #responses: (Uint8Array | LargeResponse)[] = [];
+  /** A batch stays in its buffer until it is read: an array for each tiny response would take several times as much. */
+  #responses: (Uint8Array | FramedMessages | LargeResponse)[] = [];
   #large: LargeResponse | undefined;
   #waitingBytes = 0;
   #status: Status | undefined;
@@ -166,11 +168,18 @@ export class InProcessStreamCall extends InProcessCall implements StreamCall {
   }
 
   write(...parts: Uint8Array[]): boolean {
-    return this.#send(parts.length === 1 ? parts[0]! : concat(parts));
+    const response = parts.length === 1 ? parts[0]! : concat(parts);
+    return this.#send(response, response.length);
   }
 
   writeWith(message: OutgoingMessage): boolean {
-    return this.#send(encodeMessage(message));
+    return this.#send(encodeMessage(message), message.byteLength);
+  }
+
+  writeFramed(messages: Uint8Array | OutgoingMessage): boolean {
+    if (messages.byteLength === 0) return true;
+    const bytes = messages instanceof Uint8Array ? messages : encodeMessage(messages);
+    return this.#send(new FramedMessages(bytes), bytes.length);
   }
 
   async writeFrom(source: MessageSource): Promise<boolean> {
@@ -212,23 +221,32 @@ export class InProcessStreamCall extends InProcessCall implements StreamCall {
         this.#wake = resolve;
       });
     }
-    const response = this.#responses.shift()!;
-    if (response instanceof LargeResponse) return response;
-    this.#waitingBytes -= response.length;
-    return response;
+    const first = this.#responses[0]!;
+    if (!(first instanceof LargeResponse)) return this.#shift(first);
+    this.#responses.shift();
+    return first;
   }
 
   /** Takes the next responses that are in memory already, as far as they fit into `maxBytes`. */
   takeWaiting(maxBytes: number): Uint8Array[] {
-    let count = 0;
+    const taken: Uint8Array[] = [];
     let bytes = 0;
-    for (const response of this.#responses) {
-      if (response instanceof LargeResponse || bytes + response.length > maxBytes) break;
-      bytes += response.length;
-      count++;
+    for (let first = this.#responses[0]; first !== undefined; first = this.#responses[0]) {
+      if (first instanceof LargeResponse) break;
+      bytes += first instanceof FramedMessages ? first.nextLength : first.length;
+      if (bytes > maxBytes) break;
+      taken.push(this.#shift(first));
     }
-    this.#waitingBytes -= bytes;
-    return this.#responses.splice(0, count) as Uint8Array[];
+    return taken;
+  }
+
+  /** Removes the next response. @param first  the first element of the queue */
+  #shift(first: Uint8Array | FramedMessages): Uint8Array {
+    const isFramed = first instanceof FramedMessages;
+    const response = isFramed ? first.shift() : first;
+    if (!isFramed || first.isEmpty) this.#responses.shift();
+    this.#waitingBytes -= response.length + (isFramed ? PREFIX_BYTES : 0);
+    return response;
   }
 
   async #nextRequest(): Promise<Uint8Array | undefined> {
@@ -245,10 +263,10 @@ export class InProcessStreamCall extends InProcessCall implements StreamCall {
     return this.#status !== undefined;
   }
 
-  #send(response: Uint8Array): boolean {
+  #send(response: Uint8Array | FramedMessages, bytes: number): boolean {
     if (this.#isOver) return true;
     this.#responses.push(response);
-    this.#waitingBytes += response.length;
+    this.#waitingBytes += bytes;
     this.#wake?.();
     return this.#waitingBytes < HIGH_WATER_BYTES;
   }

@@ -7,14 +7,12 @@ import type { Clock } from '@kontiki/std';
 import type { Authorizer, CallAuthorization } from '../admission/authorization.js';
 import type { Auditor, MethodAudit, StreamAudit } from '../audit/auditor.js';
 import { toRpcError } from './errors.js';
+import { FramedMessages, PREFIX_BYTES } from './framed-messages.js';
 import { GrpcCall } from './grpc-call.js';
 import { encodeMessage } from './in-process-call.js';
 import { type Check, checksOf, type Interceptor, runChecks } from './interceptors.js';
 import type { MethodMetrics, RpcMetrics } from './metrics.js';
 import type { OutgoingMessage, StreamCall, StreamControl, StreamHandler } from './service.js';
-
-/** gRPC's prefix of a message: a flag for compression, and the length in four bytes. */
-const PREFIX_BYTES = 5;
 
 export interface StreamingOptions {
   readonly authorizer: Authorizer;
@@ -188,14 +186,9 @@ class GrpcStreamCall extends GrpcCall implements StreamCall<unknown, unknown>, S
     this.#method.counts.messagesSent.add(count);
     this.#method.metrics.sentBytes.add(responses.byteLength - count * PREFIX_BYTES);
     if (this.#raw.writeFramed !== undefined) return this.#raw.writeFramed(responses);
-    const bytes = responses instanceof Uint8Array ? responses : encodeMessage(responses);
-    const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+    const messages = new FramedMessages(responses instanceof Uint8Array ? responses : encodeMessage(responses));
     let hasRoom = true;
-    for (let start = 0; start < bytes.length; ) {
-      const end = start + PREFIX_BYTES + view.getUint32(start + 1);
-      hasRoom = this.#raw.write(bytes.subarray(start + PREFIX_BYTES, end));
-      start = end;
-    }
+    while (!messages.isEmpty) hasRoom = this.#raw.write(messages.shift());
     return hasRoom;
   }
 
