@@ -1,18 +1,22 @@
 import type { AsyncClosable } from '@kontiki/std';
-import { warnOnce } from '@kontiki/std';
-import { CALLBACK, COUNT, check, FLAG, type KindsOf, oneOf, orInfinity, SIGNAL } from '../arguments.js';
+import { Deferred, warnOnce } from '@kontiki/std';
+import { addAbortListener, removeAbortListener } from '../abort-listeners.js';
+import { CALLBACK, check, oneOf } from '../arguments.js';
 import { callListener } from '../call-listener.js';
 import { canceled } from '../cancellation.js';
 import { isRepairable, isTransient } from '../error-table.js';
 import { EtcdError, isEtcdError } from '../errors.js';
+import { Fifo } from '../fifo.js';
 import { type History, historyChanged } from '../history.js';
-import type { Key, WireRange } from '../key.js';
+import type { Key } from '../key.js';
 import type { KeyValue } from '../key-value.js';
 import type { Outage } from '../outage.js';
-import { AS, type CodecOrName } from '../typed/codec.js';
-import type { Page, Reader } from '../wire/reader.js';
+import type { CodecOrName } from '../typed/codec.js';
+import type { Page } from '../wire/reader.js';
 import { batchesOf, type KeyEvent, type ReadHead, readEvents, type WatchBatch } from '../wire/watch-response.js';
-import { Fifo } from './fifo.js';
+import type { OnCompacted, WatchOptions } from './options.js';
+import { RetriedRead } from './retried-read.js';
+import type { StateSource } from './state-reads.js';
 import type { WatchConsumer, WatchStream } from './stream.js';
 
 /** The complete state of the range after missing events. Discard what you knew before. */
@@ -27,65 +31,14 @@ export interface ResetEvent<V = string, K extends Key = string> {
 /** `connecting`: not created yet; `live`; `resuming`: reconnecting, without losing events; `closed`. */
 export type WatchStatus = 'connecting' | 'live' | 'resuming' | 'closed';
 
-/**
- * What to do if missed revisions are compacted, or the cluster has a new history: end with `COMPACTED` or
- * `HISTORY_CHANGED`, or continue with a `reset` event.
- */
-export type OnCompacted = 'throw' | 'resync';
-
-/** Options of a watch. */
-export interface WatchOptions<A extends CodecOrName | undefined = undefined, C extends OnCompacted = 'throw'> {
-  /** The first revision wanted. Default: the one after the latest. */
-  readonly from?: number | undefined;
-  /** Include the previous key-value in events. */
-  readonly prevKv?: boolean | undefined;
-  /** Only events of this type. */
-  readonly only?: 'put' | 'delete' | undefined;
-  /** Decodes values as `'bytes'`, `'json'`, `'none'`, or with a codec. */
-  readonly as?: A | undefined;
-  /**
-   * Approximate number of unread events at which the watch is paused on the server. No event is lost. Default 1,000.
-   */
-  readonly buffer?: number | undefined;
-  /** Let `batches()` also yield progress notifications, as batches without events. */
-  readonly progress?: boolean | undefined;
-  readonly onCompacted?: C | undefined;
-  /**
-   * What it means if the cluster has not reached the revision before `from`: `'wait'` for it, or `'changed'`: the
-   * revision is of a lost history. Default: `'changed'` with `onCompacted: 'resync'`; else it waits, with a warning.
-   */
-  readonly ifFuture?: 'wait' | 'changed' | undefined;
-  /** With `onCompacted: 'resync'`: after any error, report it, back off and continue with a `reset` event. @internal */
-  readonly recover?: boolean | undefined;
-  /** Ends the watch with `CANCELED`. */
-  readonly signal?: AbortSignal | undefined;
-}
-
-export const WATCH_OPTIONS: KindsOf<WatchOptions<CodecOrName, OnCompacted>> = {
-  from: COUNT,
-  prevKv: FLAG,
-  only: oneOf('put', 'delete'),
-  as: AS,
-  buffer: orInfinity(COUNT),
-  progress: FLAG,
-  onCompacted: oneOf('throw', 'resync'),
-  ifFuture: oneOf('wait', 'changed'),
-  recover: FLAG,
-  signal: SIGNAL,
-};
-
 /** The dependencies of a watch. */
-export interface WatchSource<V, K extends Key> {
+export interface WatchSource extends StateSource {
   readonly stream: WatchStream;
   readonly history: History;
   /** Called at the first failure, which most watches never have. */
   readonly createOutage: () => Outage;
-  readonly span: WireRange;
-  readonly values: Reader<V, K>;
   /** Whether a linearizable read shows that the cluster has not reached the revision. */
   readonly isFuture: (revision: number, signal: AbortSignal) => Promise<boolean>;
-  /** Lists the range. */
-  readonly relist: (signal: AbortSignal) => Promise<Page<V, K>>;
 }
 
 const BUFFER = 1_000;
@@ -101,7 +54,7 @@ const FUTURE_WARNING =
  * for await (const event of client.watch({ prefix: 'app/' })) …
  */
 export class Watch<E extends { readonly revision: number }> implements AsyncIterable<E>, AsyncClosable {
-  readonly #source: WatchSource<unknown, Key>;
+  readonly #source: WatchSource;
   readonly #options: WatchOptions<CodecOrName | undefined, OnCompacted>;
   readonly #consumer: WatchConsumer;
   readonly #batches: Fifo<WatchBatch<E>> = new Fifo();
@@ -115,6 +68,15 @@ export class Watch<E extends { readonly revision: number }> implements AsyncIter
   #revision = 0;
   /** Whether `from` needs no comparison with the cluster's revision any more. */
   #isStartChecked: boolean;
+  /** The server creates the watch after its latest revision, so the state must be read then. */
+  #needsState: boolean;
+  #stateRead: RetriedRead | undefined;
+  /** Of the latest event that has arrived during that read, and was dropped. */
+  #droppedRevision = 0;
+  /** Of a single key at its last `reset`, unless events have followed; 0 if it was absent. */
+  #knownModRevision: number | undefined;
+  /** Of the latest `reset` event. A member that lags behind may still send earlier events. */
+  #resetRevision = 0;
   /** The failures since the watch was last live. */
   #outage: Outage | undefined;
   /** Of the history that the queued events belong to. */
@@ -122,11 +84,11 @@ export class Watch<E extends { readonly revision: number }> implements AsyncIter
   readonly #end: AbortController = new AbortController();
   /** The error that ended the watch, until it was thrown to the reader. */
   #error: EtcdError | undefined;
-  /** Resolved at the next batch or change of the status. */
-  readonly #waiters: Set<() => void> = new Set();
+  /** Resolved at the next batch, when the watch is first created, and when it is closed. */
+  #change: Deferred<void> | undefined;
   readonly #observers: Set<(status: WatchStatus, error?: EtcdError) => void> = new Set();
 
-  constructor(source: WatchSource<unknown, Key>, options: WatchOptions<CodecOrName | undefined, OnCompacted>) {
+  constructor(source: WatchSource, options: WatchOptions<CodecOrName | undefined, OnCompacted>) {
     this.#source = source;
     this.#options = options;
     this.#generation = source.history.generation;
@@ -134,26 +96,31 @@ export class Watch<E extends { readonly revision: number }> implements AsyncIter
     const { only, prevKv = false, progress = false, signal, from = 0 } = options;
     const { ifFuture = options.onCompacted === 'resync' ? 'changed' : undefined } = options;
     this.#isStartChecked = ifFuture === 'wait';
+    this.#needsState = options.stateOnly === true && from === 0;
     this.#consumer = {
       span: source.span,
       fields: { only, prevKv, progressNotify: progress },
       created: (revision) => {
+        if (this.#needsState) return this.#readState();
         // The history has seen the header of this response. Usually the member only lags behind.
         const isSuspect = !this.#isStartChecked && from - 1 > source.history.mark().revision;
         this.#isStartChecked = true;
         if (isSuspect && ifFuture === 'changed') return void this.#startUnlessFuture(from);
         if (isSuspect) void this.#warnIfFuture(from);
-        this.#createdRevision ??= revision;
         this.#generation = source.history.generation;
-        this.#outage = undefined;
-        this.#setStatus('live');
+        this.#setLive(revision);
       },
       events: (message, head, next) => this.#events(message, head, next),
       progress: (revision) => {
-        if (progress) this.#push({ revision, events: [] });
+        if (progress && !this.#needsState && revision >= this.#resetRevision) this.#push({ revision, events: [] });
       },
       interrupted: (error) => {
         this.#fragments = [];
+        if (options.stateOnly) {
+          this.#needsState = this.#isStartChecked = true;
+          this.#stateRead?.cancel();
+          source.stream.skipMissed(this.#consumer);
+        }
         this.#currentOutage().warnIfLasting(error);
         this.#setStatus(this.#createdRevision === undefined ? 'connecting' : 'resuming', error);
       },
@@ -161,7 +128,7 @@ export class Watch<E extends { readonly revision: number }> implements AsyncIter
     };
     if (signal?.aborted) this.#abort();
     else {
-      signal?.addEventListener('abort', this.#abort, { once: true });
+      addAbortListener(signal, this.#abort);
       source.stream.add(this.#consumer, from);
     }
   }
@@ -259,8 +226,12 @@ export class Watch<E extends { readonly revision: number }> implements AsyncIter
     if (head.isFragment) return undefined;
     const batches = batchesOf(this.#fragments as unknown as E[]);
     this.#fragments = [];
-    for (const batch of batches) if (batch.revision >= next) this.#push(batch);
-    return batches.at(-1)!.revision;
+    const { revision } = batches.at(-1)!;
+    const first = Math.max(next, this.#resetRevision + 1);
+    this.#knownModRevision = undefined;
+    if (this.#needsState) this.#droppedRevision = revision;
+    else for (const batch of batches) if (batch.revision >= first) this.#push(batch);
+    return revision;
   }
 
   #push(batch: WatchBatch<E>): void {
@@ -325,7 +296,11 @@ export class Watch<E extends { readonly revision: number }> implements AsyncIter
 
   #read<T>(read: (signal: AbortSignal) => Promise<T>): Promise<T> {
     const { signal } = this.#end;
-    return this.#currentOutage().retry(signal, () => read(signal), this.#options.recover ? isRepairable : isTransient);
+    return this.#currentOutage().retry(signal, () => read(signal), this.#isRetried);
+  }
+
+  get #isRetried(): (error: unknown) => error is EtcdError {
+    return this.#options.recover ? isRepairable : isTransient;
   }
 
   #currentOutage(): Outage {
@@ -343,22 +318,67 @@ export class Watch<E extends { readonly revision: number }> implements AsyncIter
 
   /** Lists the range, and continues from its revision. Every recipe that follows keys recovers through this. */
   async #resync(error: EtcdError): Promise<void> {
-    this.#source.stream.remove(this.#consumer);
+    const source = this.#source;
+    source.stream.remove(this.#consumer);
     this.#fragments = [];
     this.#isStartChecked = true;
+    this.#needsState = false;
+    this.#stateRead?.cancel();
     this.#setStatus('resuming', error);
     try {
       if (!isGap(error)) await this.#currentOutage().retryAfter(error, this.#end.signal);
-      const { revision, kvs } = await this.#read(this.#source.relist);
+      const page = await this.#read<Page<unknown, Key>>(
+        (signal) => new Promise((resolve, reject) => source.stream.stateReads.add({ source, signal, resolve, reject })),
+      );
       if (this.#end.signal.aborted) return;
-      const { generation } = this.#source.history;
-      const reset = { type: 'reset', revision, kvs, ...(generation !== this.#generation && { isNewHistory: true }) };
-      this.#generation = generation;
-      this.#push({ revision, events: [reset as unknown as E] });
-      this.#source.stream.add(this.#consumer, revision + 1);
+      this.#pushReset(page);
+      source.stream.add(this.#consumer, page.revision + 1);
     } catch (failure) {
       this.#finish(failure as EtcdError);
     }
+  }
+
+  /** Reads the range of a watch that exists on the server already, so every later change arrives as an event. */
+  #readState(): void {
+    this.#stateRead?.cancel();
+    this.#droppedRevision = 0;
+    const { signal } = this.#end;
+    this.#stateRead = new RetriedRead(this.#source.stream.stateReads, this.#source, signal, {
+      onPage: (page) => this.#continueFrom(page),
+      beforeRetry: (error) =>
+        this.#isRetried(error) ? this.#currentOutage().retryAfter(error, signal) : Promise.reject(error),
+      onFailure: (error) => this.#finish(error),
+    });
+  }
+
+  #continueFrom(page: Page<unknown, Key>): void {
+    this.#needsState = false;
+    const { stream, history } = this.#source;
+    const isKnown =
+      this.#generation === history.generation && this.#knownModRevision === (page.kvs[0]?.modRevision ?? 0);
+    if (isKnown) this.#resetRevision = page.revision;
+    else this.#pushReset(page);
+    if (this.#droppedRevision <= page.revision) return this.#setLive(page.revision);
+    // A later event has overtaken the response.
+    stream.remove(this.#consumer);
+    this.#fragments = [];
+    stream.add(this.#consumer, page.revision + 1);
+  }
+
+  #pushReset({ revision, kvs }: Page<unknown, Key>): void {
+    const { generation } = this.#source.history;
+    const reset = { type: 'reset', revision, kvs, ...(generation !== this.#generation && { isNewHistory: true }) };
+    this.#generation = generation;
+    this.#resetRevision = revision;
+    if (this.#source.span.end === undefined) this.#knownModRevision = kvs[0]?.modRevision ?? 0;
+    this.#push({ revision, events: [reset as unknown as E] });
+  }
+
+  #setLive(revision: number): void {
+    if (this.#createdRevision === undefined) this.#wake();
+    this.#createdRevision ??= revision;
+    this.#outage = undefined;
+    this.#setStatus('live');
   }
 
   readonly #abort = (): void => {
@@ -370,25 +390,27 @@ export class Watch<E extends { readonly revision: number }> implements AsyncIter
     if (this.#status === 'closed') return;
     this.#source.stream.remove(this.#consumer);
     this.#end.abort();
-    this.#options.signal?.removeEventListener('abort', this.#abort);
+    removeAbortListener(this.#options.signal, this.#abort);
+    this.#stateRead?.cancel();
     this.#error = error;
     this.#setStatus('closed', error);
+    this.#wake();
   }
 
   #setStatus(status: WatchStatus, error?: EtcdError): void {
     if (status === this.#status && error === undefined) return;
     this.#status = status;
     for (const observer of this.#observers) callListener(observer, status, error);
-    this.#wake();
   }
 
   #nextChange(): Promise<void> {
-    return new Promise((resolve) => void this.#waiters.add(resolve));
+    this.#change ??= new Deferred();
+    return this.#change.promise;
   }
 
   #wake(): void {
-    for (const wake of this.#waiters) wake();
-    this.#waiters.clear();
+    this.#change?.resolve();
+    this.#change = undefined;
   }
 }
 
