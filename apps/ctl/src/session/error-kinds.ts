@@ -15,7 +15,11 @@ const KINDS = {
   /** The password or token is not accepted. */
   'wrong-credentials': { names: ['AuthFailed', 'NoPasswordUser', 'InvalidAuthToken'] },
   /** The call needs a login, or one of another user. A certificate can name a user that does not exist. */
-  'needs-login': { names: ['UserEmpty', 'PermissionDenied', 'UserNotFound'] },
+  'needs-login': {
+    names: ['UserEmpty', 'PermissionDenied', 'UserNotFound'],
+    // etcd does not translate this error for some maintenance calls, such as HashKV.
+    unnamed: ({ message }) => message.endsWith('auth: user name is empty'),
+  },
   /** A refusal that ends by itself, soon after the members have started. */
   'not-ready': {
     names: ['Unhealthy', 'NoLeader', 'LeaderChanged', 'NotSupportedForLearner', 'MemberNotEnoughStarted'],
