@@ -15,7 +15,7 @@ import {
   repositoryRoot,
   until,
 } from '@kontiki-tools/harness';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { encode, type Message } from './mixed-writes/encodings.js';
 import { stateOf } from './mixed-writes/member-state.js';
 
@@ -99,7 +99,8 @@ describe.skipIf([earlier, etcd, etcdctl, findKontiki()].includes(undefined))('Ko
 
   it('a member that is stuck on an entry of etcd starts after the upgrade', async () => {
     await lead('m2');
-    for (const key of 'abcd') await ok(member('m1').client.kv.put({ key: bytes(key) }));
+    // The delete below then changes only the etcd members, so that they also have a higher revision.
+    for (const key of 'acd') await ok(member('m1').client.kv.put({ key: bytes(key) }));
     await ok(member('m1').client.auth.userAdd({ name: 'ann', password: 'secret' }));
     await ok(member('m1').client.auth.userChangePassword({ name: 'ann', password: '' }));
     expect(
@@ -136,7 +137,7 @@ describe.skipIf([earlier, etcd, etcdctl, findKontiki()].includes(undefined))('Ko
   });
 
   it('the comparison finds lost keys, which a new etcd member loses again if it replays the log', async () => {
-    expect(await variantsOf('endpoint hashkv')).toBe(2);
+    await expect(variantsOf('endpoint hashkv')).rejects.toThrow('future revision');
     expect([await keysOf(member('m1')), await keysOf(member('m2'))]).toEqual(['a,c,d', 'a']);
     await lead('m1');
     const added = await addEtcd();
@@ -167,5 +168,35 @@ describe.skipIf([earlier, etcd, etcdctl, findKontiki()].includes(undefined))('Ko
     expect(await shell(search)).toBe('empty password: ann\n');
     await shell(`${asRoot}echo new | kontikictl user passwd ann --interactive=false`);
     expect(await shell(search)).toBe('');
+  });
+
+  it('doctor logs in to compare the hashes of etcd 3.5', async () => {
+    const report = await shell('kontikictl doctor --user root:secret || true');
+    expect(report).toContain(member('m1').endpoint);
+    expect(report).not.toContain('no hash to compare');
+  });
+});
+
+describe.skipIf([findEtcdOf('3.6'), etcdctl, findKontiki()].includes(undefined))('moving out member by member', () => {
+  it('etcd 3.6 joins a downgraded cluster once the downgrade is cancelled', async () => {
+    const flags = ['--snapshot-count=1', '--snapshot-catchup-entries=1', '--strict-reconfig-check=false'];
+    const cluster = await Cluster.start({ size: 1, kind: 'kontiki', isDirect: true, flags });
+    onTestFinished(() => cluster.dispose());
+    const first = cluster.member('m1');
+    const run = (...words: string[]) => promisify(execFile)(etcdctl!, ['--endpoints', first.endpoint, ...words]);
+    await run('put', 'greeting', 'hello');
+    await run('downgrade', 'enable', '3.6');
+    await until(async () => (await ok(first.client.maintenance.status({}))).storageVersion === '3.6.0');
+    for (let entry = 0; entry < 3; entry++) await run('alarm', 'list');
+
+    const initialCluster = (): string => `m1=${first.peerUrl},m2=${added.peerUrl}`;
+    const added = await cluster.create('existing', initialCluster, { kind: 'etcd', etcd: findEtcdOf('3.6')! });
+    const request = { peerURLs: [added.peerUrl], isLearner: true };
+    added.id = (await ok(first.client.cluster.memberAdd(request))).member!.ID;
+    await run('downgrade', 'cancel');
+    added.launch();
+    await cluster.promote(first, added);
+    await cluster.waitHealthy();
+    expect((await stateOf(added.client)).keys.map(({ key }) => key)).toEqual(['greeting']);
   });
 });
