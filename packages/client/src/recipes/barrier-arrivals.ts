@@ -6,6 +6,7 @@ import { EtcdError, isEtcdError } from '../errors.js';
 import { historyChanged } from '../history.js';
 import type { KeyValue } from '../key-value.js';
 import type { Namespace } from '../kv/namespace.js';
+import { FOLLOW_STATE } from './follow-state.js';
 import { keyGone } from './own-key.js';
 import { retryUntilAnswered } from './retry-until-answered.js';
 import type { WaitContext, WaitStrategy } from './wait-strategy.js';
@@ -49,22 +50,42 @@ async function waitForArrivals(
   };
   if (isComplete()) return present;
   onMustWait();
-  // Participants of earlier releases mark no keys, so after a reconnect only the history shows that they have arrived.
-  // Progress notifications keep that history short.
-  const changes = blockers.store.watch(
-    { prefix: '' },
-    { from: revision + 1, onCompacted: 'resync', progress: true, signal },
-  );
-  for await (const { events } of changes.batches()) {
-    for (const event of events) {
-      if (event.type === 'reset' && event.isNewHistory) throw historyChanged();
-      if (event.type === 'reset') present = participantsOf(event.kvs);
-      else if (event.type === 'delete') present.delete(blockers.keyOf(event));
-      else if (blockers.has(event.kv)) present.set(blockers.keyOf(event), event.kv);
+  const follow = (after: number) =>
+    blockers.store.watch({ prefix: '' }, { ...FOLLOW_STATE, from: after + 1, progress: true, signal }).batches();
+  let changes = follow(revision);
+  try {
+    for (let seen = revision; ; ) {
+      const { done, value: batch } = await changes.next();
+      if (done) throw new EtcdError('CLOSED', 'the watch is closed');
+      const [first] = batch.events;
+      if (first?.type === 'reset' && first.isNewHistory) throw historyChanged();
+      // Participants of earlier releases mark no keys, so only the missed events show that they have arrived and left.
+      // A watch at a compacted revision would silence the other watches of these keys in etcd's proxy.
+      if (first?.type === 'reset' && (await hasRevision(space, context, seen))) {
+        await changes.return?.();
+        changes = follow(seen);
+        continue;
+      }
+      for (const event of batch.events) {
+        if (event.type === 'reset') present = participantsOf(event.kvs);
+        else if (event.type === 'delete') present.delete(blockers.keyOf(event));
+        else if (blockers.has(event.kv)) present.set(blockers.keyOf(event), event.kv);
+      }
+      if (isComplete()) return present;
+      seen = batch.revision;
     }
-    if (isComplete()) return present;
+  } finally {
+    await changes.return?.();
   }
-  throw new EtcdError('CLOSED', 'the watch is closed');
+}
+
+/** Whether the revision is not compacted yet. */
+function hasRevision(space: Namespace, { blockers, signal }: WaitContext, revision: number): Promise<boolean> {
+  const count = () => blockers.store.count({ prefix: '', revision, signal });
+  return retryUntilAnswered(space.connection.calls, signal, count).then(
+    () => true,
+    (error: unknown) => (isEtcdError(error, 'COMPACTED') ? false : Promise.reject(error)),
+  );
 }
 
 /** Lists the keys at the revision of the own arrival, or the current ones if that is compacted. */

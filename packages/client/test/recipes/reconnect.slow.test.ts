@@ -222,6 +222,13 @@ describe('a participant of a double barrier', () => {
     await (await environment.until(first)).leave();
   });
 
+  it('watches no compacted revision, which would silence other watches behind the proxy of etcd', async () => {
+    const first = arrive(app);
+    await whileCut(compact);
+    expect(startRevisions).toEqual([0]);
+    await environment.until(Promise.all([first, arrive(operator)]));
+  });
+
   it('keeps waiting if another has given up during a disconnect', async () => {
     const first = recipes.doubleBarrier(app, 'round', { parties: 3, wait: '1m' });
     await whileCut(async () => {
