@@ -33,6 +33,7 @@ export function check(name: string, value: unknown, kind: Kind): void {
  */
 export function checkOptions<Options>(options: unknown, kinds: KindsOf<Options>, of = ''): void {
   checkProperties(options, kinds, of);
+  if (options instanceof AbortSignal) return warnOfIgnored('signal', 'pass it inside an object, as in { signal }');
   for (const name of Object.keys(options as object)) {
     if (Object.hasOwn(kinds, name)) continue;
     const remedy =

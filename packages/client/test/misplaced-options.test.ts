@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { Client } from '../src/index.js';
+import * as recipes from '../src/recipes/index.js';
 import { TestEnvironment } from './support/environment.js';
 import { recordWarnings } from './support/warnings.js';
 
@@ -30,6 +31,13 @@ it.each<[string, string, () => unknown]>([
   ['replica', 'as', () => call(client, 'replica', { ...range, as: 'json' })],
   ['op.get', 'limit', () => call(client.op, 'get', { ...range, limit: 1 })],
   ['op.delete', 'prevKv', () => call(client.op, 'delete', { ...range, prevKv: true })],
+  ['lock', 'signal', () => call(recipes, 'lock', client, 'a', new AbortController().signal)],
+  ['barrier', 'wait', () => call(recipes, 'barrier', client, 'a', { wait: 0 })],
+  ['doubleBarrier', 'ttl', () => call(recipes, 'doubleBarrier', client, 'a', { parties: 1 }, { ttl: '5s' })],
+  ['election', 'session', () => call(recipes, 'election', client, 'a', { session: undefined })],
+  ['counter', 'start', () => call(recipes, 'counter', client, 'a', { start: 1 })],
+  ['queue', 'priority', () => call(recipes, 'queue', client, 'a', undefined, { priority: 1 })],
+  ['semaphore', 'value', () => call(recipes, 'semaphore', client, 'a', { permits: 1 }, { value: '' })],
 ])('%s warns of the option %s in the wrong argument', async (_, option, run) => {
   const warnings = recordWarnings();
   await run();

@@ -53,7 +53,8 @@ export class Barrier {
 
 /** Returns the barrier with this name, without a request. */
 export function barrier(client: Namespace, name: string): Barrier {
-  checkNamed(client, name);
+  // biome-ignore lint/complexity/noArguments: a parameter would make the mistake legal in TypeScript.
+  checkNamed(client, name, arguments[2]);
   return new Barrier(client, name);
 }
 
@@ -101,7 +102,8 @@ export async function doubleBarrier(
   name: string,
   options: DoubleBarrierOptions,
 ): Promise<BarrierParticipant> {
-  checkNamed(client, name);
+  // biome-ignore lint/complexity/noArguments: a parameter would make the mistake legal in TypeScript.
+  checkNamed(client, name, arguments[3]);
   checkOptions<DoubleBarrierOptions>(options, { ...ACQUIRE_OPTIONS, parties: required(POSITIVE) });
   const { parties, ...acquire } = options;
   return new BarrierParticipant(

@@ -60,7 +60,8 @@ export class Counter {
 
 /** Returns the counter with this name, without a request. Its key contains the number as text. */
 export function counter(client: Namespace, name: string): Counter {
-  checkNamed(client, name);
+  // biome-ignore lint/complexity/noArguments: a parameter would make the mistake legal in TypeScript.
+  checkNamed(client, name, arguments[2]);
   return new Counter(client, name);
 }
 

@@ -149,7 +149,8 @@ export class Election {
 
 /** Returns the election with this name, without a request. */
 export function election(client: Namespace, name: string): Election {
-  checkNamed(client, name);
+  // biome-ignore lint/complexity/noArguments: a parameter would make the mistake legal in TypeScript.
+  checkNamed(client, name, arguments[2]);
   return new Election(client, name);
 }
 

@@ -328,7 +328,8 @@ export class Queue<V = string, In = V> {
 export function queue(client: Namespace, name: string): Queue<string, string | Uint8Array>;
 export function queue<V, In>(client: Namespace, name: string, codec: Codec<V, In>): Queue<V, In>;
 export function queue(client: Namespace, name: string, codec: Codec<unknown, never> = text): Queue<unknown, never> {
-  checkNamed(client, name);
+  // biome-ignore lint/complexity/noArguments: a parameter would make the mistake legal in TypeScript.
+  checkNamed(client, name, arguments[3]);
   check('codec', codec, CODEC);
   return new Queue(client, name, codec);
 }

@@ -88,6 +88,7 @@ export class RateLimiter {
 
 /** Returns the limiter with this name, without a request. @throws EtcdError `INVALID_ARGUMENT` */
 export function rateLimiter(client: Namespace, name: string, limit: RateLimit): RateLimiter {
-  checkNamed(client, name);
+  // biome-ignore lint/complexity/noArguments: a parameter would make the mistake legal in TypeScript.
+  checkNamed(client, name, arguments[3]);
   return new RateLimiter(client, name, limit);
 }

@@ -18,7 +18,8 @@ export type SemaphoreOptions = AcquireOptions & {
  * @throws EtcdError like {@link lock}
  */
 export async function semaphore(client: Namespace, name: string, options: SemaphoreOptions): Promise<Lock> {
-  checkNamed(client, name);
+  // biome-ignore lint/complexity/noArguments: a parameter would make the mistake legal in TypeScript.
+  checkNamed(client, name, arguments[3]);
   checkOptions<SemaphoreOptions>(options, { ...ACQUIRE_OPTIONS, permits: required(POSITIVE) });
   const { permits, ...acquire } = options;
   return new Lock(await acquireInOrder(client, { name, strategy: waitUntilAmongOldest(permits) }, acquire));
