@@ -54,7 +54,7 @@ export const cluster = {
   'health.prefixes': 'Prefixes at or near their quota: {prefixes}.',
   'health.prefixesRemedy': 'Writes that would exceed a quota fail. Delete keys, or raise it with kontikictl quota set.',
   'health.quorumRemedy':
-    'Start them again with their data, or repair the network. Only if the data of most members is lost: restart one that has survived with --force-new-cluster (in a configuration file: “force-new-cluster: true”), then remove that setting. This removes all other members, and loses writes that only they had.',
+    'Start them again with their data, or repair the network. They may be serving without this member, so first run kontikictl doctor with all endpoints. Only if the data of most members is lost: restart one that has survived with --force-new-cluster (in a configuration file: “force-new-cluster: true”), then remove that setting. This removes all other members, and loses writes that only they had.',
   'health.remedy':
     'Start them again with their data, or repair the network. Remove a member only if its data is lost, then add a new one.',
   'health.silent': 'No connection to {members}.',
