@@ -69,7 +69,7 @@ export class Candidate {
 
   /**
    * Resolves when this candidate is the oldest, with the header of a revision at which that is true. Deletes the key if
-   * it fails.
+   * it fails, unless the member stops: the client may then get the lock with the same key at another member.
    * @param deletedError  thrown if the key was deleted, for example because its lease has expired
    */
   async waitUntilOldest(
@@ -84,6 +84,7 @@ export class Candidate {
         await this.#waitForDeletion([this.key, ahead], header.revision + 1);
       }
     } catch (error) {
+      if (this.#calls.isAborted) throw error;
       const { key, lease } = this;
       await deleteKey(this.#calls.detached, key, createRevision).catch((failure: unknown) =>
         this.#calls.abandonedKeys.delete({ key, lease, ownRevision: this.#ownRevision }, failure),

@@ -23,6 +23,8 @@ export interface Services {
   methods(): Methods;
   readonly longEvents: LongEvents;
   readonly abandonedKeys: AbandonedKeys;
+  /** Whether the member stops, and no longer waits for its open calls. */
+  isAbortingCalls(): boolean;
 }
 
 const { GrpcCode } = errors;
@@ -61,6 +63,11 @@ export class DelegatedCalls {
 
   get abandonedKeys(): AbandonedKeys {
     return this.#services.abandonedKeys;
+  }
+
+  /** See {@link Services.isAbortingCalls}. */
+  get isAborted(): boolean {
+    return this.#services.isAbortingCalls();
   }
 
   /** @throws RpcError */

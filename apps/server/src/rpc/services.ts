@@ -51,6 +51,8 @@ export interface ServiceDependencies {
   hasInvalidCertificateFiles(): boolean;
   /** See `WatchServiceOptions`. */
   onStop(callback: () => void): void;
+  /** See `Services`. */
+  isAbortingCalls(): boolean;
   readonly metrics: Pick<ServerMetrics, 'service' | 'watch' | 'lease' | 'onScrape'>;
 }
 
@@ -67,7 +69,12 @@ export function createServices(
   };
   followTrouble();
   member.trouble.onChange(followTrouble);
-  const delegated = { methods, longEvents: new LongEvents(), abandonedKeys: new AbandonedKeys(member, logger) };
+  const delegated = {
+    methods,
+    isAbortingCalls: dependencies.isAbortingCalls,
+    longEvents: new LongEvents(),
+    abandonedKeys: new AbandonedKeys(member, logger),
+  };
   const turns = new CandidateTurns(clock, () => member.memory?.poll().pauseMs ?? 0);
   const limits = clientLimitsOf(options);
   const pausesForDefrag = options.featureGates.get('StopGRPCServiceOnDefrag') === true;

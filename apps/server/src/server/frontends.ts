@@ -4,7 +4,7 @@ import type { Clock, Logger } from '@kontiki/std';
 import type { ServerListeners } from './server-listeners.js';
 
 /** How long `close` waits for requests in progress. */
-const GRACE_MS = 1000;
+export const GRACE_MS = 1000;
 
 type CloseServer = (graceMs: number) => Promise<void>;
 

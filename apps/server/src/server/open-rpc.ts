@@ -30,6 +30,7 @@ import { createServices, RPC_OVERHEAD_BYTES } from '../rpc/services.js';
 import { SlowRequestLog } from '../rpc/slow-request-log.js';
 import { SlowestRequests } from '../rpc/slowest-requests.js';
 import { isMemberBlocked } from './blocked-member.js';
+import { GRACE_MS } from './frontends.js';
 import type { StartContext } from './start-context.js';
 
 /** The gRPC services, and who may call them. */
@@ -60,9 +61,18 @@ export function openRpc(
   const recentRevisions = new RecentRevisions(member.store, clock);
   onStopped(async () => recentRevisions.close());
   const shares = sharesOf(options.limits.memoryBudgetBytes);
+  let isAbortingCalls = false;
+  // This step runs before the frontends close, so its timer ends before theirs.
+  onStop(async () => {
+    const timer = clock.after(GRACE_MS, () => {
+      isAbortingCalls = true;
+    });
+    onStopped(async () => timer.cancel());
+  });
   const services = createServices(member, options, {
     hasInvalidCertificateFiles,
     onStop: (callback) => onStop(async () => callback()),
+    isAbortingCalls: () => isAbortingCalls,
     clock,
     scheduler,
     plans: new PlanSender({
