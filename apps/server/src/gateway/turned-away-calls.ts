@@ -20,10 +20,13 @@ const CONSOLE_MARK = 'kontiki-console';
 /** Sends the gateway's clients to other members while those serve in this member's place. */
 export class TurnedAwayCalls {
   readonly #gate: Pick<ClientGate, 'state' | 'refusal' | 'onChange'>;
+  readonly #troubleOf: () => Error | undefined;
   readonly #open = new Set<(status: Status) => void>();
 
-  constructor(gate: Pick<ClientGate, 'state' | 'refusal' | 'onChange'>) {
+  /** @param troubleOf  the error of a member that is out of service, which names the cause more exactly than the gate */
+  constructor(gate: Pick<ClientGate, 'state' | 'refusal' | 'onChange'>, troubleOf: () => Error | undefined) {
     this.#gate = gate;
+    this.#troubleOf = troubleOf;
     gate.onChange(() => {
       const { status } = this;
       if (status !== undefined) for (const end of [...this.#open]) end(status);
@@ -34,7 +37,8 @@ export class TurnedAwayCalls {
   get status(): Status | undefined {
     const { state, refusal } = this.#gate;
     if (state !== 'others_serve') return undefined;
-    return { code: errors.GrpcCode.Unavailable, details: `etcdserver: ${refusal}; use another member` };
+    const details = this.#troubleOf()?.message ?? `etcdserver: ${refusal}; use another member`;
+    return { code: errors.GrpcCode.Unavailable, details };
   }
 
   /** @param method  the gRPC path */

@@ -18,7 +18,7 @@ const SERVED: ReadonlySet<string> = new Set(
 );
 
 /** Clients repeat a read elsewhere after this code, but no write. So the gate also closes their connections. */
-function outOfService({ trouble }: Parts<'trouble'>): RpcError {
+export function outOfService({ trouble }: Parts<'trouble'>): RpcError {
   if (!trouble.has('corruption')) return filesLostError();
   return new RpcError(
     errors.GrpcCode.Unavailable,

@@ -19,6 +19,7 @@ import { kontikictlCommand } from '../observability/kontikictl-command.js';
 import { AuditRequests } from '../peers/audit-requests.js';
 import { routesForOwnCluster } from '../peers/identity.js';
 import { memberStatusOf } from '../peers/status.js';
+import { outOfService } from '../rpc/out-of-service.js';
 import { receiveLimitsOf } from '../rpc/server.js';
 import { connectionsBehindGate } from './behind-gate.js';
 import type { Network, PeerSide } from './open-network.js';
@@ -66,7 +67,7 @@ export function serveClients(
       corsOrigins,
       authenticatesByCertificate: () => member.auth.enabled,
       clock: systemClock,
-      turnedAway: new TurnedAwayCalls(gate),
+      turnedAway: new TurnedAwayCalls(gate, () => (member.consensus.isOutOfService ? outOfService(member) : undefined)),
       onShutdown: (callback) => frontends.add(async () => callback()),
       nextIteration: (callback) => void setImmediate(callback),
     });
