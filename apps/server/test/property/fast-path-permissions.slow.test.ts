@@ -136,7 +136,8 @@ async function run({ granted, isEnabled, signsTokens, isAudited, steps }: Scenar
     },
   };
   const quota = { isDiskFull: () => false, admits: () => true };
-  const member = { auth, leases, users, store, consensus, quota } as unknown as MemberParts;
+  const membership = { clusterVersion: '3.7.0' };
+  const member = { auth, leases, users, store, consensus, quota, membership } as unknown as MemberParts;
   const { handlers, fastPaths } = kvService(member, {
     maxTxnOps: 128,
     plans: immediatePlans(),
