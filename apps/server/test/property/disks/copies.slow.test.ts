@@ -143,7 +143,9 @@ class History {
     const { revision } = this.#member.store;
     const logOf = (): string => `${disk.paths().filter((path) => path.includes('.wal'))} ${this.#snapshots}`;
     const logBefore = logOf();
-    const isSound = !disk.paths().some((path) => this.#damagedPaths.includes(path));
+    // A missing segment is reported as damage of its folder.
+    const isDamaged = (path: string): boolean => this.#damagedPaths.some((each) => `${path}/`.startsWith(`${each}/`));
+    const isSound = !disk.paths().some(isDamaged);
     const kind = (['format 2', 'format 2', 'format 2', 'format 1', 'etcd'] as const)[random.int(5)]!;
     if (kind === 'etcd') {
       const early = copyAtOnce(disk);
