@@ -14,6 +14,6 @@ export { PeerClient } from './peers/peer-client.js';
 export type { PeerHttpPort, PeerHttpRequest, PeerHttpResponse } from './peers/peer-http-client.js';
 export { PeerRequestError } from './peers/peer-request-error.js';
 export { LargeResponse } from './reads/large-response.js';
-export { InProcessStreamCall, InProcessUnaryCall } from './rpc/in-process-call.js';
+export { InProcessStreamCall, InProcessUnaryCall } from './rpc/calls/in-process-call.js';
 export { type ServingMember, startServingMember } from './server/serving-member.js';
 export { streamSnapshot } from './storage/snapshot-stream.js';

@@ -4,7 +4,7 @@ import { toLatin1 } from '@kontiki/std';
 import { Client } from '@kontiki-tools/harness';
 import fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { CandidateTurns } from '../src/rpc/candidate-turns.js';
+import { CandidateTurns } from '../src/rpc/services/locks/candidate-turns.js';
 import { InProcess } from './in-process.js';
 
 const bytes = (text: string): Uint8Array => Uint8Array.from(text, (character) => character.charCodeAt(0));

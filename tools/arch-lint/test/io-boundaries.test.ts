@@ -90,7 +90,7 @@ describe('I/O boundaries', () => {
     ['apps/server/src/apply/kv.ts', true],
     ['apps/server/src/consensus/consensus.ts', true],
     ['packages/datadir/src/layout/data-dir.ts', true],
-    ['apps/server/src/rpc/kv.ts', true],
+    ['apps/server/src/rpc/services/kv/kv.ts', true],
     ['apps/server/src/consensus/main.ts', true],
     ['packages/sim/src/network.ts', true],
     ['packages/mvcc/src/store.ts', true],

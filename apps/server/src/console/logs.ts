@@ -2,8 +2,8 @@ import { type HttpHandler, onlyGet, type Routes } from '@kontiki/daemon/http';
 import { errors } from '@kontiki/proto';
 import type { Authorizer } from '../admission/authorization.js';
 import { metadataOf } from '../gateway/metadata.js';
-import { toRpcError } from '../rpc/errors.js';
-import type { SlowRequest } from '../rpc/slowest-requests.js';
+import { toRpcError } from '../rpc/calls/errors.js';
+import type { SlowRequest } from '../rpc/diagnostics/slowest-requests.js';
 import { jsonResponse } from './response.js';
 
 /** What a member remembers of calls. It contains names of keys. */

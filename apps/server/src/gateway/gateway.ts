@@ -13,7 +13,12 @@ import { errors, rpc } from '@kontiki/proto';
 import { messagesOf, methodsByHttpPath, toJson } from '@kontiki/proto/json';
 import { type Clock, Deferred } from '@kontiki/std';
 import { LargeResponse } from '../reads/large-response.js';
-import { type CallMetadata, InProcessStreamCall, InProcessUnaryCall, type Outcome } from '../rpc/in-process-call.js';
+import {
+  type CallMetadata,
+  InProcessStreamCall,
+  InProcessUnaryCall,
+  type Outcome,
+} from '../rpc/calls/in-process-call.js';
 import { withoutCertificateLogins } from './certificate-logins.js';
 import { encodedChunks, JsonConverter, type JsonConverterOptions } from './large-body.js';
 import { metadataOf, timeoutMsOf } from './metadata.js';

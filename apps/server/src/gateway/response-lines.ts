@@ -3,7 +3,7 @@ import type { Status } from '@kontiki/grpc';
 import { errors } from '@kontiki/proto';
 import { toJson } from '@kontiki/proto/json';
 import { LargeResponse } from '../reads/large-response.js';
-import type { InProcessStreamCall, Outcome } from '../rpc/in-process-call.js';
+import type { InProcessStreamCall, Outcome } from '../rpc/calls/in-process-call.js';
 import type { JsonConverter } from './large-body.js';
 
 /** Short responses are converted and written together, up to this encoded length. */

@@ -1,7 +1,7 @@
 import { CORRUPT, NOSPACE } from '@kontiki/cluster';
 import { single } from '@kontiki/mvcc';
 import type { Parts } from '../member-parts.js';
-import { toRpcError } from '../rpc/errors.js';
+import { toRpcError } from '../rpc/calls/errors.js';
 import type { HealthProbe } from './health.js';
 
 /** Attempts of a second each: as long as etcd lets a read wait for a stalled disk by default. */

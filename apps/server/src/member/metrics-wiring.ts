@@ -14,7 +14,7 @@ import { estimatedBytes } from '../memory/states.js';
 import { countKeys } from '../observability/key-count.js';
 import type { ServerMetrics } from '../observability/server-metrics.js';
 import { TROUBLE_KINDS } from '../observability/trouble.js';
-import type { RpcMetrics } from '../rpc/metrics.js';
+import type { RpcMetrics } from '../rpc/diagnostics/metrics.js';
 import type { MemberMetrics } from './dependencies.js';
 import type { LocalMember } from './local-member.js';
 

@@ -7,7 +7,7 @@
 import { type HttpHandler, type HttpResponse, readingBody, textResponse } from '@kontiki/daemon/http';
 import type { BatchSender } from '../consensus/leader-leases.js';
 import { isStaleAuth } from '../consensus/lease-forwarder.js';
-import { toRpcError } from '../rpc/errors.js';
+import { toRpcError } from '../rpc/calls/errors.js';
 
 export const LEASE_BATCH_PATH = '/leases/batch';
 export const STALE_AUTH_STATUS = 409;

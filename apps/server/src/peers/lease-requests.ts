@@ -11,7 +11,7 @@ import { LeaseError } from '@kontiki/lease';
 import { lease, rpc } from '@kontiki/proto';
 import { TimeToLiveEncoder, type TimeToLiveResponse } from '../consensus/time-to-live.js';
 import { ServerError } from '../errors.js';
-import { toRpcError } from '../rpc/errors.js';
+import { toRpcError } from '../rpc/calls/errors.js';
 
 /** Lease requests that members forward to the leader, because only the leader knows the remaining time. */
 export interface LeasePorts {

@@ -2,7 +2,7 @@ import { hexId, type Member } from '@kontiki/cluster';
 import { type HttpHandler, type HttpResponse, textResponse } from '@kontiki/daemon/http';
 import { errors } from '@kontiki/proto';
 import { ServerError } from '../errors.js';
-import { toRpcError } from '../rpc/errors.js';
+import { toRpcError } from '../rpc/calls/errors.js';
 import { membersJson } from './members.js';
 import { peerErrorText } from './remote-text.js';
 

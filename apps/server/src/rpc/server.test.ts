@@ -7,11 +7,11 @@ import { ManualClock } from '@kontiki/std/testing';
 import { afterEach, expect, it } from 'vitest';
 import { type Authorizer, type AuthorizerDependencies, createAuthorizer } from '../admission/authorization.js';
 import { ServerError } from '../errors.js';
-import type { Interceptor } from './interceptors.js';
-import type { RpcMetrics } from './metrics.js';
+import type { RpcMetrics } from './diagnostics/metrics.js';
+import { SlowRequestLog } from './diagnostics/slow-request-log.js';
+import type { Interceptor } from './interceptors/interceptors.js';
 import { createRpcServer } from './server.js';
 import { type FastPath, type Service, service, type UnaryCall } from './service.js';
-import { SlowRequestLog } from './slow-request-log.js';
 
 const cleanups: (() => void)[] = [];
 afterEach(() => {

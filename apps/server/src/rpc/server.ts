@@ -16,10 +16,10 @@ import { MAX_OPEN_CALLS } from '../config/client-limits.js';
 import { ServerError } from '../errors.js';
 import { type MemoryShares, sharesOf } from '../memory/shares.js';
 import type { Tracing } from '../tracing/tracing.js';
-import { toRpcError } from './errors.js';
+import { toRpcError } from './calls/errors.js';
+import { type StreamingOptions, streaming } from './calls/streaming.js';
+import { type UnaryOptions, unary } from './calls/unary.js';
 import type { Service, StreamHandler, UnaryHandler } from './service.js';
-import { type StreamingOptions, streaming } from './streaming.js';
-import { type UnaryOptions, unary } from './unary.js';
 
 export interface RpcServerOptions extends UnaryOptions, StreamingOptions {
   readonly services: readonly Service[];

@@ -13,22 +13,22 @@ import { EventPacer } from '../memory/event-pacer.js';
 import { sharesOf } from '../memory/shares.js';
 import { PlanSender } from '../reads/plan-sender.js';
 import { RangeScheduler } from '../reads/range-scheduler.js';
-import { authorizeOnCurrentState } from '../rpc/authorize-on-current-state.js';
+import { RefusalLog } from '../rpc/diagnostics/refusal-log.js';
+import { SlowRequestLog } from '../rpc/diagnostics/slow-request-log.js';
+import { SlowestRequests } from '../rpc/diagnostics/slowest-requests.js';
+import { authorizeOnCurrentState } from '../rpc/interceptors/authorize-on-current-state.js';
 import {
   countClient,
   refuseOnLearner,
   refuseUntilGateOpens,
   waitForRoom,
   waitWhilePaused,
-} from '../rpc/interceptors.js';
-import { refuseOutOfService } from '../rpc/out-of-service.js';
-import { RecentRevisions } from '../rpc/recent-revisions.js';
-import { RefusalLog } from '../rpc/refusal-log.js';
-import { requireLeader } from '../rpc/require-leader.js';
+} from '../rpc/interceptors/interceptors.js';
+import { refuseOutOfService } from '../rpc/interceptors/out-of-service.js';
+import { requireLeader } from '../rpc/interceptors/require-leader.js';
 import { createRpcServer, type RpcServer } from '../rpc/server.js';
-import { createServices, RPC_OVERHEAD_BYTES } from '../rpc/services.js';
-import { SlowRequestLog } from '../rpc/slow-request-log.js';
-import { SlowestRequests } from '../rpc/slowest-requests.js';
+import { createServices, RPC_OVERHEAD_BYTES } from '../rpc/services/services.js';
+import { RecentRevisions } from '../rpc/services/usage/recent-revisions.js';
 import { isMemberBlocked } from './blocked-member.js';
 import { GRACE_MS } from './frontends.js';
 import type { StartContext } from './start-context.js';

@@ -10,7 +10,7 @@ import { selfReportHandler } from '../http/self-report.js';
 import type { RecentWarnings } from '../observability/recent-warnings.js';
 import { withStates } from '../observability/warning-states.js';
 import { PeerCheck, SIMPLE_TOKENS, TOKEN_KEY_PATH } from '../peers/peer-check.js';
-import { logFailedLogin } from '../rpc/auth-log.js';
+import { logFailedLogin } from '../rpc/diagnostics/auth-log.js';
 import type { Network, PeerSide } from './open-network.js';
 import type { ServingMember } from './serving-member.js';
 import type { StartContext } from './start-context.js';

@@ -19,7 +19,7 @@ import { kontikictlCommand } from '../observability/kontikictl-command.js';
 import { AuditRequests } from '../peers/audit-requests.js';
 import { routesForOwnCluster } from '../peers/identity.js';
 import { memberStatusOf } from '../peers/status.js';
-import { outOfService } from '../rpc/out-of-service.js';
+import { outOfService } from '../rpc/interceptors/out-of-service.js';
 import { receiveLimitsOf } from '../rpc/server.js';
 import { connectionsBehindGate } from './behind-gate.js';
 import type { Network, PeerSide } from './open-network.js';

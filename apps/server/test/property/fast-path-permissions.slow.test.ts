@@ -16,11 +16,11 @@ import { Auditor } from '../../src/audit/auditor.js';
 import type { Reader } from '../../src/consensus/read-barrier.js';
 import { UserAuthentication } from '../../src/consensus/user-authentication.js';
 import type { MemberParts } from '../../src/member-parts.js';
-import { InProcessUnaryCall } from '../../src/rpc/in-process-call.js';
-import { kvService } from '../../src/rpc/kv.js';
+import { InProcessUnaryCall } from '../../src/rpc/calls/in-process-call.js';
+import { unary } from '../../src/rpc/calls/unary.js';
+import { SlowRequestLog } from '../../src/rpc/diagnostics/slow-request-log.js';
 import type { FastPath, UnaryHandler } from '../../src/rpc/service.js';
-import { SlowRequestLog } from '../../src/rpc/slow-request-log.js';
-import { unary } from '../../src/rpc/unary.js';
+import { kvService } from '../../src/rpc/services/kv/kv.js';
 import { immediatePlans, immediateScheduler } from '../../src/testing/immediate-scheduler.js';
 
 const KEYS = ['a', 'b', 'c'];

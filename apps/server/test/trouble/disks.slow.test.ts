@@ -5,8 +5,8 @@ import { type Machine, SimulatedCluster } from '@kontiki-tools/sim';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createHealthProbe } from '../../src/http/health-probe.js';
 import { PeerClient } from '../../src/peers/peer-client.js';
-import { kvService } from '../../src/rpc/kv.js';
-import { maintenanceService } from '../../src/rpc/maintenance.js';
+import { kvService } from '../../src/rpc/services/kv/kv.js';
+import { maintenanceService } from '../../src/rpc/services/maintenance/maintenance.js';
 import { immediatePlans, immediateScheduler } from '../../src/testing/immediate-scheduler.js';
 
 const MIB = 2 ** 20;

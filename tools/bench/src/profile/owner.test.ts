@@ -4,7 +4,7 @@ import { ownerOf } from './owner.js';
 it.each([
   ['/x/packages/mvcc/src/index/btree.ts', 'mvcc'],
   ['/x/packages/std/dist/chunk.js', 'std'],
-  ['/x/apps/server/src/rpc/kv.ts', 'server/rpc'],
+  ['/x/apps/server/src/rpc/services/kv/kv.ts', 'server/rpc'],
   ['/x/apps/server/src/main.ts', 'server'],
   ['/x/apps/server/dist/chunk.js', 'server'],
   ['/x/node_modules/.pnpm/@grpc+grpc-js@1.14.7/node_modules/@grpc/grpc-js/build/src/server.js', 'grpc-js'],
