@@ -9,7 +9,7 @@ export type { WebAnswer, WebHandler, WebRequest } from './deprecated.js';
 export { GrpcServer, type GrpcServerOptions } from './driver/server.js';
 export type { AcceptOptions } from './driver/server-socket.js';
 export { GrpcError, type GrpcErrorCode } from './errors.js';
-export { DEFAULT_LIMITS, type GrpcLimits } from './limits.js';
+export { DEFAULT_LIMITS, type GrpcLimits } from './limits/limits.js';
 export type {
   CallInfo,
   MessagePieces,
@@ -20,5 +20,5 @@ export type {
   UnaryCall,
 } from './method.js';
 export type { PlainHttpHandler, PlainHttpRequest, PlainHttpResponse } from './plain-http.js';
-export type { ConnectionObserver } from './server-context.js';
+export type { ConnectionObserver } from './server/server-context.js';
 export { type Status, StatusCode } from './status.js';

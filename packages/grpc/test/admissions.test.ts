@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { connect } from 'node:http2';
 import { ManualClock } from '@kontiki/std/testing';
 import { expect, it } from 'vitest';
-import { Flag, FrameType, PREFACE } from '../src/frame.js';
+import { Flag, FrameType, PREFACE } from '../src/frames/frame.js';
 import type { GrpcLimits, UnaryCall } from '../src/index.js';
 import { call, data, describe, frame, headers, message, Peer, request, settings } from './raw.js';
 import { serve, unary } from './support.js';

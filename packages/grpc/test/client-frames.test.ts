@@ -1,7 +1,7 @@
 /** The client with a server that sends arbitrary frames. */
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it, vi } from 'vitest';
-import { ErrorCode, Flag, FrameType, Setting } from '../src/frame.js';
+import { ErrorCode, Flag, FrameType, Setting } from '../src/frames/frame.js';
 import { Client, HEAD, head, MAX_MESSAGE_BYTES, outcome, trailers } from './client-raw.js';
 import {
   block,

@@ -5,9 +5,9 @@ import { Dispatcher } from '../src/client/dispatcher.js';
 import { StreamCall } from '../src/client/stream-call.js';
 import { UnaryCall } from '../src/client/unary-call.js';
 import { nodeInflate } from '../src/driver/gunzip.js';
-import { Flag, FrameType, PREFACE } from '../src/frame.js';
+import { Flag, FrameType, PREFACE } from '../src/frames/frame.js';
+import { BlockPool } from '../src/frames/output.js';
 import { HpackDecoder } from '../src/hpack/decoder.js';
-import { BlockPool } from '../src/output.js';
 import { cut, type Fields, type Frame, frame, headers, settings } from './raw.js';
 
 export const MAX_MESSAGE_BYTES = 1_000_000;

@@ -1,6 +1,6 @@
 /** RFC 9113 by section: frames that a client may or may not send, and the responses. */
 import { describe, expect, it } from 'vitest';
-import { ErrorCode, Flag, FrameType, PREFACE, Setting } from '../src/frame.js';
+import { ErrorCode, Flag, FrameType, PREFACE, Setting } from '../src/frames/frame.js';
 import type { UnaryCall } from '../src/method.js';
 import {
   block,

@@ -1,7 +1,7 @@
 /** What is sent, and when, compared with a reference model that only adds up windows. */
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { FrameType, Setting } from '../src/frame.js';
+import { FrameType, Setting } from '../src/frames/frame.js';
 import type { StreamCall, UnaryCall } from '../src/method.js';
 import { data, type Frame, headers, message, Peer, request, settings, windowUpdate } from './raw.js';
 import { stream, unary } from './support.js';

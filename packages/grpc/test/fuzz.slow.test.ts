@@ -4,7 +4,7 @@
  */
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { FrameType, PREFACE } from '../src/frame.js';
+import { FrameType, PREFACE } from '../src/frames/frame.js';
 import { call, data, frame, headers, message, Peer, request, settings, windowUpdate } from './raw.js';
 import { stream, unary } from './support.js';
 

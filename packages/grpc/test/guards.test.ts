@@ -1,7 +1,7 @@
 /** Everything that a client can cause has a limit with a name. */
 import { describe, expect, it } from 'vitest';
-import { ErrorCode, Flag, FrameType, PREFACE } from '../src/frame.js';
-import type { GrpcLimits } from '../src/limits.js';
+import { ErrorCode, Flag, FrameType, PREFACE } from '../src/frames/frame.js';
+import type { GrpcLimits } from '../src/limits/limits.js';
 import type { StreamCall, UnaryCall } from '../src/method.js';
 import {
   block,

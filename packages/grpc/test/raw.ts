@@ -1,18 +1,18 @@
 /** A connection without a socket, and functions to play its client in frames. */
 
 import { readUint32 } from '@kontiki/std';
-import { Admissions } from '../src/admissions.js';
-import { Connection } from '../src/connection.js';
-import { Deadlines } from '../src/deadlines.js';
 import { nodeInflate } from '../src/driver/gunzip.js';
-import { Flag, FrameType, PREFACE, writeFrameHeader } from '../src/frame.js';
-import { Budget } from '../src/guards.js';
+import { Flag, FrameType, PREFACE, writeFrameHeader } from '../src/frames/frame.js';
+import { BlockPool } from '../src/frames/output.js';
 import { HpackDecoder } from '../src/hpack/decoder.js';
-import { type GrpcLimits, limitsOf } from '../src/limits.js';
+import { Admissions } from '../src/limits/admissions.js';
+import { Budget } from '../src/limits/guards.js';
+import { type GrpcLimits, limitsOf } from '../src/limits/limits.js';
 import type { Method } from '../src/method.js';
-import { BlockPool } from '../src/output.js';
 import type { PlainHttpHandler } from '../src/plain-http.js';
-import type { ConnectionObserver, ServerContext } from '../src/server-context.js';
+import { Connection } from '../src/server/connection.js';
+import type { ConnectionObserver, ServerContext } from '../src/server/server-context.js';
+import { Deadlines } from '../src/timing/deadlines.js';
 
 export interface Frame {
   readonly type: number;

@@ -12,7 +12,7 @@ import { systemClock } from '@kontiki/std/node';
 import { ManualClock } from '@kontiki/std/testing';
 import { poll, until } from '@kontiki-tools/harness';
 import { afterEach, describe, expect, it } from 'vitest';
-import { Flag, FrameType, PREFACE, Setting } from '../src/frame.js';
+import { Flag, FrameType, PREFACE, Setting } from '../src/frames/frame.js';
 import { GrpcError, GrpcServer, type Method, type UnaryCall } from '../src/index.js';
 import {
   call,

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { ErrorCode, FrameType } from '../src/frame.js';
+import { ErrorCode, FrameType } from '../src/frames/frame.js';
 import { type MessageSource, StatusCode, type StreamCall, type UnaryCall } from '../src/index.js';
 import {
   data,

@@ -1,7 +1,7 @@
 /** How a handler reads and writes a stream. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { FrameType } from '../src/frame.js';
+import { FrameType } from '../src/frames/frame.js';
 import { GrpcError } from '../src/index.js';
 import type { OutgoingMessage, StreamCall } from '../src/method.js';
 import { data, headers, describe as lines, message, Peer, request, windowUpdate } from './raw.js';

@@ -1,6 +1,6 @@
 /** Limits count bytes, so tiny messages that wait must not take much more memory than their bytes. */
 import { expect, it } from 'vitest';
-import { FrameType } from '../src/frame.js';
+import { FrameType } from '../src/frames/frame.js';
 import type { StreamCall } from '../src/method.js';
 import { Client, head } from './client-raw.js';
 import { data, headers, message, Peer, request, windowUpdate } from './raw.js';

@@ -2,7 +2,7 @@ import type { Socket } from 'node:net';
 import { Duplex } from 'node:stream';
 import type { Clock } from '@kontiki/std';
 import { beforeEach, expect, it } from 'vitest';
-import { Flag, FrameType, PREFACE } from '../src/frame.js';
+import { Flag, FrameType, PREFACE } from '../src/frames/frame.js';
 import { GrpcServer } from '../src/index.js';
 import { call, frame, settings } from './raw.js';
 import { unary } from './support.js';

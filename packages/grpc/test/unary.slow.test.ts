@@ -1,7 +1,7 @@
 /** Valid and invalid forms of a unary request, and the responses to them. */
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { FrameType } from '../src/frame.js';
+import { FrameType } from '../src/frames/frame.js';
 import type { OutgoingMessage } from '../src/method.js';
 import {
   call,

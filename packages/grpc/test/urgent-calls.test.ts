@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { FrameType, PREFACE } from '../src/frame.js';
+import { FrameType, PREFACE } from '../src/frames/frame.js';
 import type { Method } from '../src/method.js';
 import { call, data, frame, headers, message, Peer, request, settings } from './raw.js';
 import { stream, unary } from './support.js';

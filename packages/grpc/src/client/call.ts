@@ -1,8 +1,8 @@
-import type { OutgoingStream } from '../data-sender.js';
-import type { Deadlines, Expiring } from '../deadlines.js';
-import { ReceiveWindow, SendWindow } from '../flow-control.js';
-import { type MessageOptions, MessageReader } from '../message.js';
+import { ReceiveWindow, SendWindow } from '../frames/flow-control.js';
+import type { OutgoingStream } from '../messages/data-sender.js';
+import { type MessageOptions, MessageReader } from '../messages/message.js';
 import { type Status, StatusCode } from '../status.js';
+import type { Deadlines, Expiring } from '../timing/deadlines.js';
 import type { Abortable, AbortListeners } from './abort-listeners.js';
 import type { Metadata } from './metadata.js';
 

@@ -1,12 +1,19 @@
-import { DataSender } from '../data-sender.js';
-import { DEFAULT_MAX_FRAME_BYTES, ErrorCode, Flag, FRAME_HEADER_BYTES, FrameType, writeFrameHeader } from '../frame.js';
-import type { FrameWriter } from '../frame-writer.js';
-import { Budget } from '../guards.js';
-import type { MessageOptions } from '../message.js';
-import type { BlockPool } from '../output.js';
-import { PeerSettings } from '../peer-settings.js';
+import {
+  DEFAULT_MAX_FRAME_BYTES,
+  ErrorCode,
+  Flag,
+  FRAME_HEADER_BYTES,
+  FrameType,
+  writeFrameHeader,
+} from '../frames/frame.js';
+import type { FrameWriter } from '../frames/frame-writer.js';
+import type { BlockPool } from '../frames/output.js';
+import { PeerSettings } from '../frames/peer-settings.js';
+import { StreamTable } from '../frames/stream-table.js';
+import { Budget } from '../limits/guards.js';
+import { DataSender } from '../messages/data-sender.js';
+import type { MessageOptions } from '../messages/message.js';
 import { type Status, StatusCode } from '../status.js';
-import { StreamTable } from '../stream-table.js';
 import type { ClientCall, ClientCallConnection } from './call.js';
 import { RequestEncoder, type RequestEncoderOptions } from './request-encoder.js';
 import { type ResponseHead, statusOfHttp } from './response-head.js';

@@ -1,6 +1,6 @@
 import { readUint32 } from '@kontiki/std';
 import { GrpcError } from '../errors.js';
-import { ReceiveWindow } from '../flow-control.js';
+import { ReceiveWindow } from '../frames/flow-control.js';
 import {
   DEFAULT_MAX_FRAME_BYTES,
   DEFAULT_WINDOW_BYTES,
@@ -9,18 +9,18 @@ import {
   FrameType,
   PREFACE,
   Setting,
-} from '../frame.js';
-import { FrameReader, type FrameSink } from '../frame-reader.js';
-import { checkFrameHeader, endOfUnpadded } from '../frame-rules.js';
-import { FrameWriter } from '../frame-writer.js';
-import { type HeaderBlock, HeaderBlockAssembler, type HeaderBlockError } from '../header-block-assembler.js';
-import { HeaderBlockReader } from '../header-block-reader.js';
+} from '../frames/frame.js';
+import { FrameReader, type FrameSink } from '../frames/frame-reader.js';
+import { checkFrameHeader, endOfUnpadded } from '../frames/frame-rules.js';
+import { FrameWriter } from '../frames/frame-writer.js';
+import type { BlockPool, Output } from '../frames/output.js';
+import { type HeaderBlock, HeaderBlockAssembler, type HeaderBlockError } from '../headers/header-block-assembler.js';
+import { HeaderBlockReader } from '../headers/header-block-reader.js';
 import { HpackError } from '../hpack/decoder.js';
-import { DEFAULT_LIMITS } from '../limits.js';
-import type { MessageOptions } from '../message.js';
-import type { BlockPool, Output } from '../output.js';
-import { SilenceTimer } from '../silence-timer.js';
+import { DEFAULT_LIMITS } from '../limits/limits.js';
+import type { MessageOptions } from '../messages/message.js';
 import { StatusCode } from '../status.js';
+import { SilenceTimer } from '../timing/silence-timer.js';
 import { CANCELLED, type ClientCall } from './call.js';
 import { ClientCallTable } from './client-call-table.js';
 import { Keepalive, type KeepaliveOptions } from './keepalive.js';

@@ -1,6 +1,6 @@
 import { Deferred } from '@kontiki/std';
-import { Deadlines } from '../deadlines.js';
 import { type Status, StatusCode } from '../status.js';
+import { Deadlines } from '../timing/deadlines.js';
 import { AbortListeners } from './abort-listeners.js';
 import { CANCELLED, type CallHost, type ClientCall, EXPIRED } from './call.js';
 import { GrpcCallError } from './call-error.js';

@@ -1,7 +1,7 @@
-import { prefixedLength } from '../batch-frames.js';
-import { compact, PREFIX_BYTES } from '../message.js';
-import { isPacked, packMessage } from '../packed-messages.js';
-import { MAX_COPIED_BYTES } from '../send-queue.js';
+import { prefixedLength } from '../messages/batch-frames.js';
+import { compact, PREFIX_BYTES } from '../messages/message.js';
+import { isPacked, packMessage } from '../messages/packed-messages.js';
+import { MAX_COPIED_BYTES } from '../messages/send-queue.js';
 
 /** The received messages of a stream that its reader has not taken. They need about as much memory as on the wire. */
 export class Inbox {

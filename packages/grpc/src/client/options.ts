@@ -1,6 +1,6 @@
 import { withDefaults } from '@kontiki/std';
 import { GrpcError } from '../errors.js';
-import { LARGEST_WINDOW_BYTES } from '../frame.js';
+import { LARGEST_WINDOW_BYTES } from '../frames/frame.js';
 import type { KeepaliveOptions } from './keepalive.js';
 
 /** Timeouts and limits of a channel. */

@@ -1,7 +1,7 @@
 import { checkBytes, EMPTY } from '@kontiki/std';
 import { GrpcError } from '../errors.js';
-import { isWholeMessage, PREFIX_BYTES } from '../message.js';
-import { queueMessage } from '../send-queue.js';
+import { isWholeMessage, PREFIX_BYTES } from '../messages/message.js';
+import { queueMessage } from '../messages/send-queue.js';
 import { type Status, StatusCode } from '../status.js';
 import { CANCELLED, ClientCall, type ClientCallConnection } from './call.js';
 import { GrpcCallError } from './call-error.js';

@@ -1,4 +1,4 @@
-import { isWholeMessage, PREFIX_BYTES } from '../message.js';
+import { isWholeMessage, PREFIX_BYTES } from '../messages/message.js';
 import { type Status, StatusCode } from '../status.js';
 import { type CallHost, type CallOptions, ClientCall, type ClientCallConnection } from './call.js';
 import { GrpcCallError } from './call-error.js';

@@ -1,5 +1,5 @@
 import type { Clock, Timer } from '@kontiki/std';
-import type { Deadlines, Expiring } from '../deadlines.js';
+import type { Deadlines, Expiring } from '../timing/deadlines.js';
 
 /** One timer for all deadlines. */
 export class DeadlineTimer {

@@ -1,5 +1,5 @@
 import { gunzipSync } from 'node:zlib';
-import type { Inflate } from '../message.js';
+import type { Inflate } from '../messages/message.js';
 
 /** Node's synchronous gunzip. The maximum message size limits how long it blocks the event loop. */
 export const nodeInflate: Inflate = {

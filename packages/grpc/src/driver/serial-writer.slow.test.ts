@@ -2,8 +2,8 @@ import type { Socket } from 'node:net';
 import { Writable } from 'node:stream';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { Budget } from '../guards.js';
-import { BlockPool, Output } from '../output.js';
+import { BlockPool, Output } from '../frames/output.js';
+import { Budget } from '../limits/guards.js';
 import { SerialWriter } from './serial-writer.js';
 
 /** A writer whose socket reads the bytes of a write only when it accepts it: at once, or with `accept`. */

@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
-import type { Budget } from '../guards.js';
-import type { BlockPool, Output } from '../output.js';
+import type { BlockPool, Output } from '../frames/output.js';
+import type { Budget } from '../limits/guards.js';
 
 /** Fits one TLS record, and the buffer that every TLS socket has. */
 const MIN_SLICE_BYTES = 16_000;

@@ -1,12 +1,12 @@
 import type { Socket } from 'node:net';
 import type { Clock } from '@kontiki/std';
 import { maxSilenceMs } from '@kontiki/std/node';
-import { Connection } from '../connection.js';
-import type { Budget } from '../guards.js';
-import type { GrpcLimits } from '../limits.js';
+import type { Budget } from '../limits/guards.js';
+import type { GrpcLimits } from '../limits/limits.js';
 import type { PlainHttpHandler } from '../plain-http.js';
-import type { ServerContext } from '../server-context.js';
-import type { TurnScheduler, WaitingConnection } from '../turn-scheduler.js';
+import { Connection } from '../server/connection.js';
+import type { ServerContext } from '../server/server-context.js';
+import type { TurnScheduler, WaitingConnection } from '../timing/turn-scheduler.js';
 import { compactChunk } from './compact-chunk.js';
 import { SerialWriter } from './serial-writer.js';
 

@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net';
-import type { BlockPool, Output } from '../output.js';
+import type { BlockPool, Output } from '../frames/output.js';
 
 /** Writes output to a socket, and returns its blocks to the pool once the operating system has the bytes. */
 export class SocketWriter {

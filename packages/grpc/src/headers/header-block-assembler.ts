@@ -1,6 +1,6 @@
-import { ErrorCode, Flag } from './frame.js';
-import type { ProtocolViolation } from './frame-rules.js';
-import type { GrpcLimits } from './limits.js';
+import { ErrorCode, Flag } from '../frames/frame.js';
+import type { ProtocolViolation } from '../frames/frame-rules.js';
+import type { GrpcLimits } from '../limits/limits.js';
 
 /** A complete header block. */
 export interface HeaderBlock {

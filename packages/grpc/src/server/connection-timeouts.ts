@@ -1,5 +1,5 @@
-import { ErrorCode } from './frame.js';
-import type { GrpcLimits } from './limits.js';
+import { ErrorCode } from '../frames/frame.js';
+import type { GrpcLimits } from '../limits/limits.js';
 
 /** What a timeout requires. */
 export type Due =

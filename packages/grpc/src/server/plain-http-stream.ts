@@ -1,7 +1,7 @@
-import type { PlainHttpHandler, PlainHttpRequest, PlainHttpResponse } from './plain-http.js';
+import type { PlainHttpHandler, PlainHttpRequest, PlainHttpResponse } from '../plain-http.js';
+import { StatusCode } from '../status.js';
 import type { RequestHead } from './request-headers.js';
 import { type CallConnection, ServerStream } from './server-stream.js';
-import { StatusCode } from './status.js';
 
 const MAX_BODY_BYTES = 64 * 1024;
 const TOO_LARGE: PlainHttpResponse = { status: 413, headers: { 'content-length': '0' }, body: new Uint8Array(0) };

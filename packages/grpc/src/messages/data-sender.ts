@@ -1,17 +1,17 @@
 import { synchronous } from '@kontiki/std';
-import { SendWindow } from './flow-control.js';
+import { SendWindow } from '../frames/flow-control.js';
 import {
   DEFAULT_MAX_FRAME_BYTES,
   DEFAULT_WINDOW_BYTES,
   FRAME_HEADER_BYTES,
   FrameType,
   writeFrameHeader,
-} from './frame.js';
-import type { FrameWriter } from './frame-writer.js';
-import type { Budget } from './guards.js';
+} from '../frames/frame.js';
+import type { FrameWriter } from '../frames/frame-writer.js';
+import type { BlockPool } from '../frames/output.js';
+import type { Budget } from '../limits/guards.js';
+import type { MessagePieces, OutgoingMessage } from '../method.js';
 import { PREFIX_BYTES, writeMessageHead, writePrefix } from './message.js';
-import type { MessagePieces, OutgoingMessage } from './method.js';
-import type { BlockPool } from './output.js';
 import {
   CHUNK_BYTES,
   MAX_COPIED_BYTES,

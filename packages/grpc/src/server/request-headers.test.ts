@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Method } from './method.js';
+import type { Method } from '../method.js';
 import { metadataOf, parseRequestHeaders, type RequestHead } from './request-headers.js';
 
 const METHOD: Method = { kind: 'unary', handle: () => {} };

@@ -1,18 +1,18 @@
+import { ErrorCode, FrameType } from '../frames/frame.js';
+import { StreamTable } from '../frames/stream-table.js';
+import { Budget, type SuspiciousKind } from '../limits/guards.js';
+import type { GrpcLimits } from '../limits/limits.js';
+import type { MessageOptions } from '../messages/message.js';
+import type { MessageSource, OutgoingMessage } from '../method.js';
+import type { PlainHttpHandler, PlainHttpResponse } from '../plain-http.js';
+import { checkStatus, type Status, StatusCode } from '../status.js';
 import { DuplexStream } from './duplex-stream.js';
-import { ErrorCode, FrameType } from './frame.js';
-import { Budget, type SuspiciousKind } from './guards.js';
-import type { GrpcLimits } from './limits.js';
-import type { MessageOptions } from './message.js';
-import type { MessageSource, OutgoingMessage } from './method.js';
-import type { PlainHttpHandler, PlainHttpResponse } from './plain-http.js';
 import { PlainHttpStream } from './plain-http-stream.js';
 import { RecentStreams } from './recent-streams.js';
 import { metadataOf, type RequestHead } from './request-headers.js';
 import { ResponseSender } from './response-sender.js';
 import type { ServerContext } from './server-context.js';
 import type { CallConnection, Deferrable, ServerStream, Startable } from './server-stream.js';
-import { checkStatus, type Status, StatusCode } from './status.js';
-import { StreamTable } from './stream-table.js';
 import { UnaryStream } from './unary-stream.js';
 
 /** The connection that owns a call table. */

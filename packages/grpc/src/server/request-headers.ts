@@ -1,7 +1,7 @@
-import type { Field } from './hpack/static-table.js';
-import { ENTRY_OVERHEAD_BYTES } from './hpack/table.js';
-import type { Method } from './method.js';
-import { decodeBinary, parseTimeout, type Status, StatusCode } from './status.js';
+import type { Field } from '../hpack/static-table.js';
+import { ENTRY_OVERHEAD_BYTES } from '../hpack/table.js';
+import type { Method } from '../method.js';
+import { decodeBinary, parseTimeout, type Status, StatusCode } from '../status.js';
 
 /** A response without calling a handler. */
 export interface RejectedRequest extends Status {

@@ -1,9 +1,9 @@
-import { GrpcError } from './errors.js';
-import { compact, MessageReader } from './message.js';
-import type { MessageSource, OutgoingMessage, StreamCall } from './method.js';
+import { GrpcError } from '../errors.js';
+import { compact, MessageReader } from '../messages/message.js';
+import type { MessageSource, OutgoingMessage, StreamCall } from '../method.js';
+import { StatusCode } from '../status.js';
 import type { RequestHead } from './request-headers.js';
 import { type CallConnection, ServerStream } from './server-stream.js';
-import { StatusCode } from './status.js';
 
 /** A message that the handler has not read yet. */
 interface Received {

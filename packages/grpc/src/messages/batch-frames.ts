@@ -1,7 +1,7 @@
 import { readUint32 } from '@kontiki/std';
-import { FRAME_HEADER_BYTES, FrameType, writeFrameHeader } from './frame.js';
+import { FRAME_HEADER_BYTES, FrameType, writeFrameHeader } from '../frames/frame.js';
+import type { Output } from '../frames/output.js';
 import { PREFIX_BYTES } from './message.js';
-import type { Output } from './output.js';
 
 /** The length of the message whose prefix is at `at`, with that prefix. */
 export function prefixedLength(bytes: Uint8Array, at: number): number {

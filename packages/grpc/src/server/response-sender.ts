@@ -1,19 +1,26 @@
 import { checkBytes, synchronous } from '@kontiki/std';
-import { DataSender } from './data-sender.js';
-import { DEFAULT_MAX_FRAME_BYTES, ErrorCode, Flag, FRAME_HEADER_BYTES, FrameType, writeFrameHeader } from './frame.js';
-import { FrameWriter } from './frame-writer.js';
-import type { Budget } from './guards.js';
-import { contentTypeOf, MAX_FIXED_BLOCK_BYTES, ResponseEncoder } from './hpack/encoder.js';
-import type { Field } from './hpack/static-table.js';
-import type { GrpcLimits } from './limits.js';
-import { PREFIX_BYTES, writeMessageHead } from './message.js';
-import type { OutgoingMessage } from './method.js';
-import type { BlockPool } from './output.js';
-import { PeerSettings } from './peer-settings.js';
-import type { PlainHttpResponse } from './plain-http.js';
+import {
+  DEFAULT_MAX_FRAME_BYTES,
+  ErrorCode,
+  Flag,
+  FRAME_HEADER_BYTES,
+  FrameType,
+  writeFrameHeader,
+} from '../frames/frame.js';
+import { FrameWriter } from '../frames/frame-writer.js';
+import type { BlockPool } from '../frames/output.js';
+import { PeerSettings } from '../frames/peer-settings.js';
+import { contentTypeOf, MAX_FIXED_BLOCK_BYTES, ResponseEncoder } from '../hpack/encoder.js';
+import type { Field } from '../hpack/static-table.js';
+import type { Budget } from '../limits/guards.js';
+import type { GrpcLimits } from '../limits/limits.js';
+import { DataSender } from '../messages/data-sender.js';
+import { PREFIX_BYTES, writeMessageHead } from '../messages/message.js';
+import type { OutgoingMessage } from '../method.js';
+import type { PlainHttpResponse } from '../plain-http.js';
+import { encodeMessage, type Status, StatusCode } from '../status.js';
 import type { ServerStream } from './server-stream.js';
 import { SourceSender } from './source-sender.js';
-import { encodeMessage, type Status, StatusCode } from './status.js';
 
 /** Largest size of a response without its message: frame headers, headers, trailers and prefix. */
 const RESPONSE_OVERHEAD_BYTES = 3 * FRAME_HEADER_BYTES + 2 * MAX_FIXED_BLOCK_BYTES + PREFIX_BYTES;

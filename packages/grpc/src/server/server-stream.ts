@@ -1,16 +1,16 @@
 import { assert } from '@kontiki/std';
-import type { LongCall } from './admissions.js';
-import type { OutgoingStream } from './data-sender.js';
-import type { Expiring } from './deadlines.js';
-import { GrpcError } from './errors.js';
-import { ReceiveWindow, SendWindow } from './flow-control.js';
-import { DEFAULT_WINDOW_BYTES, LARGEST_WINDOW_BYTES } from './frame.js';
-import type { MessageOptions, MessageReader } from './message.js';
-import type { CallInfo, MessageSource, OutgoingMessage } from './method.js';
-import type { PlainHttpResponse } from './plain-http.js';
+import { GrpcError } from '../errors.js';
+import { ReceiveWindow, SendWindow } from '../frames/flow-control.js';
+import { DEFAULT_WINDOW_BYTES, LARGEST_WINDOW_BYTES } from '../frames/frame.js';
+import type { LongCall } from '../limits/admissions.js';
+import type { OutgoingStream } from '../messages/data-sender.js';
+import type { MessageOptions, MessageReader } from '../messages/message.js';
+import type { CallInfo, MessageSource, OutgoingMessage } from '../method.js';
+import type { PlainHttpResponse } from '../plain-http.js';
+import { type Status, StatusCode } from '../status.js';
+import type { Expiring } from '../timing/deadlines.js';
 import { metadataOf, type RequestHead } from './request-headers.js';
 import type { ServerContext } from './server-context.js';
-import { type Status, StatusCode } from './status.js';
 
 /** The part of `maxReceivedBytesOfAll` in which long requests wait. The rest is for those that are admitted, and for short ones. */
 const WAITING_SHARE = 0.75;

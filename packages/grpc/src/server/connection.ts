@@ -1,6 +1,4 @@
 import { readUint32 } from '@kontiki/std';
-import { CallTable } from './call-table.js';
-import { ConnectionTimeouts } from './connection-timeouts.js';
 import {
   DEFAULT_MAX_FRAME_BYTES,
   DEFAULT_WINDOW_BYTES,
@@ -9,16 +7,18 @@ import {
   FrameType,
   LARGEST_STREAM_ID,
   Setting,
-} from './frame.js';
+} from '../frames/frame.js';
+import { FrameReader } from '../frames/frame-reader.js';
+import type { Output } from '../frames/output.js';
+import { FloodGuard, PingPolicy, type SuspiciousKind } from '../limits/guards.js';
+import type { GrpcLimits } from '../limits/limits.js';
+import type { PlainHttpHandler } from '../plain-http.js';
+import { SilenceTimer } from '../timing/silence-timer.js';
+import { CallTable } from './call-table.js';
+import { ConnectionTimeouts } from './connection-timeouts.js';
 import { FrameHandler, type FrameHandlerHost } from './frame-handler.js';
-import { FrameReader } from './frame-reader.js';
-import { FloodGuard, PingPolicy, type SuspiciousKind } from './guards.js';
-import type { GrpcLimits } from './limits.js';
-import type { Output } from './output.js';
-import type { PlainHttpHandler } from './plain-http.js';
 import type { ResponseSender } from './response-sender.js';
 import type { ServerContext } from './server-context.js';
-import { SilenceTimer } from './silence-timer.js';
 
 export interface ConnectionOptions {
   readonly shared: ServerContext;

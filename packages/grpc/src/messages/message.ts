@@ -1,6 +1,6 @@
 import { readUint32, writeUint32 } from '@kontiki/std';
-import { FrameType, writeFrameHeader } from './frame.js';
-import { type Status, StatusCode } from './status.js';
+import { FrameType, writeFrameHeader } from '../frames/frame.js';
+import { type Status, StatusCode } from '../status.js';
 
 /** Before each message: one byte of flags, four bytes of length. */
 export const PREFIX_BYTES = 5;

@@ -1,9 +1,9 @@
 import { synchronous } from '@kontiki/std';
+import { FRAME_HEADER_BYTES, FrameType, writeFrameHeader } from '../frames/frame.js';
+import type { BlockPool, Output } from '../frames/output.js';
+import type { MessagePieces, OutgoingMessage } from '../method.js';
 import { prefixedLength, writeBatchFrames } from './batch-frames.js';
-import { FRAME_HEADER_BYTES, FrameType, writeFrameHeader } from './frame.js';
 import { PREFIX_BYTES, writePrefix } from './message.js';
-import type { MessagePieces, OutgoingMessage } from './method.js';
-import type { BlockPool, Output } from './output.js';
 import { isPacked, packFramed, packMessage } from './packed-messages.js';
 
 /** Message parts up to this length are copied into an output block; longer ones are passed to the socket. */

@@ -1,10 +1,10 @@
 import { assert } from '@kontiki/std';
-import type { DataSender } from './data-sender.js';
-import { GrpcError } from './errors.js';
-import type { Budget } from './guards.js';
-import { PREFIX_BYTES, writePrefix } from './message.js';
-import type { MessageSource } from './method.js';
-import type { BlockPool } from './output.js';
+import { GrpcError } from '../errors.js';
+import type { BlockPool } from '../frames/output.js';
+import type { Budget } from '../limits/guards.js';
+import type { DataSender } from '../messages/data-sender.js';
+import { PREFIX_BYTES, writePrefix } from '../messages/message.js';
+import type { MessageSource } from '../method.js';
 import type { ServerStream } from './server-stream.js';
 
 /** What all sources of a connection are asked for at a time, and the least for one of them: a TLS record has room for it. */

@@ -1,7 +1,7 @@
+import { HpackDecoder } from '../hpack/decoder.js';
+import type { Field } from '../hpack/static-table.js';
+import type { GrpcLimits } from '../limits/limits.js';
 import { HeaderBlockCache } from './header-block-cache.js';
-import { HpackDecoder } from './hpack/decoder.js';
-import type { Field } from './hpack/static-table.js';
-import type { GrpcLimits } from './limits.js';
 
 const TABLE_BYTES = 4096;
 

@@ -1,6 +1,6 @@
 import { withDefaults } from '@kontiki/std';
-import { GrpcError } from './errors.js';
-import { DEFAULT_WINDOW_BYTES, LARGEST_WINDOW_BYTES } from './frame.js';
+import { GrpcError } from '../errors.js';
+import { DEFAULT_WINDOW_BYTES, LARGEST_WINDOW_BYTES } from '../frames/frame.js';
 
 /** All limits of a server and of each connection. `Infinity` disables a timeout or a count. */
 export interface GrpcLimits {

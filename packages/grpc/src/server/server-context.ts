@@ -1,11 +1,11 @@
-import type { Admissions } from './admissions.js';
-import type { Deadlines } from './deadlines.js';
-import type { Budget } from './guards.js';
-import type { GrpcLimits } from './limits.js';
-import type { MessageOptions } from './message.js';
-import type { Method } from './method.js';
-import type { BlockPool } from './output.js';
-import type { Status } from './status.js';
+import type { BlockPool } from '../frames/output.js';
+import type { Admissions } from '../limits/admissions.js';
+import type { Budget } from '../limits/guards.js';
+import type { GrpcLimits } from '../limits/limits.js';
+import type { MessageOptions } from '../messages/message.js';
+import type { Method } from '../method.js';
+import type { Status } from '../status.js';
+import type { Deadlines } from '../timing/deadlines.js';
 
 /** Callbacks for metrics and logs. */
 export interface ConnectionObserver {

@@ -1,16 +1,16 @@
 import { readUint32 } from '@kontiki/std';
+import { ReceiveWindow } from '../frames/flow-control.js';
+import { ErrorCode, Flag, FrameType } from '../frames/frame.js';
+import type { FrameSink } from '../frames/frame-reader.js';
+import { checkFrameHeader, endOfUnpadded } from '../frames/frame-rules.js';
+import { type HeaderBlock, HeaderBlockAssembler, type HeaderBlockError } from '../headers/header-block-assembler.js';
+import { HeaderBlockReader } from '../headers/header-block-reader.js';
+import { HpackError } from '../hpack/decoder.js';
+import type { PingPolicy, SuspiciousKind } from '../limits/guards.js';
+import type { GrpcLimits } from '../limits/limits.js';
+import type { Method } from '../method.js';
 import type { CallTable } from './call-table.js';
 import type { ConnectionTimeouts } from './connection-timeouts.js';
-import { ReceiveWindow } from './flow-control.js';
-import { ErrorCode, Flag, FrameType } from './frame.js';
-import type { FrameSink } from './frame-reader.js';
-import { checkFrameHeader, endOfUnpadded } from './frame-rules.js';
-import type { PingPolicy, SuspiciousKind } from './guards.js';
-import { type HeaderBlock, HeaderBlockAssembler, type HeaderBlockError } from './header-block-assembler.js';
-import { HeaderBlockReader } from './header-block-reader.js';
-import { HpackError } from './hpack/decoder.js';
-import type { GrpcLimits } from './limits.js';
-import type { Method } from './method.js';
 import { parseRequestHeaders, type RequestHead } from './request-headers.js';
 import type { ResponseSender } from './response-sender.js';
 

@@ -1,8 +1,8 @@
-import { compact, isWholeMessage, MessageReader, PREFIX_BYTES } from './message.js';
-import type { MessageSource, Method, OutgoingMessage, UnaryCall } from './method.js';
+import { compact, isWholeMessage, MessageReader, PREFIX_BYTES } from '../messages/message.js';
+import type { MessageSource, Method, OutgoingMessage, UnaryCall } from '../method.js';
+import { StatusCode } from '../status.js';
 import type { RequestHead } from './request-headers.js';
 import { type CallConnection, ServerStream } from './server-stream.js';
-import { StatusCode } from './status.js';
 
 const EMPTY: Uint8Array = new Uint8Array(0);
 

@@ -1,8 +1,8 @@
 import { gzipSync } from 'node:zlib';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { nodeInflate } from './driver/gunzip.js';
-import { DEFAULT_LIMITS } from './limits.js';
+import { nodeInflate } from '../driver/gunzip.js';
+import { DEFAULT_LIMITS } from '../limits/limits.js';
 import { type MessageOptions, MessageReader } from './message.js';
 
 const options: MessageOptions = { maxReceiveBytes: 1_000_000, maxInflateRatio: 100, inflate: nodeInflate };
