@@ -21,24 +21,24 @@ import {
   oneOf,
   required,
 } from './arguments.js';
-import { CallExecutor, REQUEST_OPTIONS, type RequestOptions } from './call-executor.js';
-import { callListener } from './call-listener.js';
-import type { ConnectionEvent, ConnectionStatus } from './connection-events.js';
-import { DURATION, type Duration, toMs } from './duration.js';
-import { type Endpoint, endpointOf, splitEndpoints } from './endpoint.js';
-import { EndpointPool } from './endpoint-pool.js';
+import { CallExecutor, REQUEST_OPTIONS, type RequestOptions } from './calls/call-executor.js';
+import { Outage } from './calls/outage.js';
+import { type Endpoint, endpointOf, splitEndpoints } from './endpoints/endpoint.js';
+import { EndpointPool } from './endpoints/endpoint-pool.js';
 import { isRepairable } from './error-table.js';
 import { EtcdError } from './errors.js';
-import { KeyPrefix } from './key.js';
+import { callListener } from './events/call-listener.js';
+import type { ConnectionEvent, ConnectionStatus } from './events/connection-events.js';
 import type { Connection } from './kv/connection.js';
 import { Namespace } from './kv/namespace.js';
 import { Leases } from './lease/leases.js';
 import { LeaseStream } from './lease/stream.js';
 import { CLIENT_OPTIONS, type ClientOptions, KEEPALIVE_OPTIONS, optionsOrLocal, RETRY_OPTIONS } from './options.js';
-import { Outage } from './outage.js';
-import { CREDENTIALS } from './token.js';
+import { CREDENTIALS } from './tokens/token.js';
 import type { MessageStream, Transport } from './transport.js';
 import { text } from './typed/codec.js';
+import { DURATION, type Duration, toMs } from './values/duration.js';
+import { KeyPrefix } from './values/key.js';
 import { WatchStream } from './watch/stream.js';
 import { Format } from './wire/format.js';
 

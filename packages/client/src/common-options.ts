@@ -1,7 +1,8 @@
 /* The options that also apply in browsers. Their types need none of Node's. */
-import type { Duration } from './duration.js';
-import type { Observer } from './observer.js';
-import type { Credentials } from './token.js';
+
+import type { Observer } from './events/observer.js';
+import type { Credentials } from './tokens/token.js';
+import type { Duration } from './values/duration.js';
 
 /** Retries of a call. */
 export interface RetryOptions {

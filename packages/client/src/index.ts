@@ -12,21 +12,18 @@ export type { Cluster, Member } from './admin/cluster.js';
 export type { MemberOptions } from './admin/invoke.js';
 export type { Alarm, HashKv, Maintenance, MemberStatus } from './admin/maintenance.js';
 export type { SnapshotOptions } from './admin/snapshot.js';
-export type { RequestOptions } from './call-executor.js';
 export type { Metadata } from './call-metadata.js';
+export type { RequestOptions } from './calls/call-executor.js';
 /** The client. */
 export { Client, type CompactOptions, createClient } from './client.js';
-export type { ConnectionEvent, ConnectionStatus } from './connection-events.js';
 export { type As, type Created, type Named, Replica, type Term, type Updated } from './deprecated.js';
-export type { Duration } from './duration.js';
 /** For custom transports. */
-export type { Endpoint } from './endpoint.js';
+export type { Endpoint } from './endpoints/endpoint.js';
 /** Errors and observers. */
 export { EtcdError, type EtcdErrorCode, type EtcdErrorDetails, isEtcdError } from './errors.js';
-export { type LeaseId, type LeaseRef, leaseId, type MemberId, memberId } from './ids.js';
-/** Keys and values. */
-export type { Key, Range, Target } from './key.js';
-export type { KeyValue } from './key-value.js';
+export type { ConnectionEvent, ConnectionStatus } from './events/connection-events.js';
+export type { CallEnd, CallStart, Observer } from './events/observer.js';
+export { type TracedSpan, type Tracer, traced } from './events/tracing.js';
 export type { List, ListOptions } from './kv/list.js';
 export type { Namespace, StoreOptions } from './kv/namespace.js';
 export type {
@@ -42,10 +39,8 @@ export type {
 /** Leases. */
 export type { Lease, LeaseOptions, LeaseStatus, StatusOptions as LeaseStatusOptions } from './lease/lease.js';
 export type { Leases } from './lease/leases.js';
-export type { CallEnd, CallStart, Observer } from './observer.js';
 export type { ClientOptions, KeepaliveOptions, RetryOptions } from './options.js';
-export type { Credentials } from './token.js';
-export { type TracedSpan, type Tracer, traced } from './tracing.js';
+export type { Credentials } from './tokens/token.js';
 export type { CallOptions, MessageStream, Transport, TransportFailure } from './transport.js';
 /** Transactions. */
 export type { Comparable, Condition, Conditions } from './txn/condition.js';
@@ -63,6 +58,11 @@ export {
   text,
 } from './typed/codec.js';
 export type { StandardIssue, StandardResult, StandardSchema } from './typed/standard-schema.js';
+export type { Duration } from './values/duration.js';
+export { type LeaseId, type LeaseRef, leaseId, type MemberId, memberId } from './values/ids.js';
+/** Keys and values. */
+export type { Key, Range, Target } from './values/key.js';
+export type { KeyValue } from './values/key-value.js';
 /** Watches. */
 export type { OnCompacted, WatchOptions } from './watch/options.js';
 export type { Indexes, IndexValue, RangeCache, ReplicaOptions } from './watch/range-cache.js';

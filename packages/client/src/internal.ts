@@ -4,8 +4,8 @@
  *
  * @packageDocumentation
  */
-export { unlessAborted } from './cancellation.js';
-export { endpointOf, serverNameOf, socketAddressOf } from './endpoint.js';
+export { unlessAborted } from './async/cancellation.js';
+export { endpointOf, serverNameOf, socketAddressOf } from './endpoints/endpoint.js';
 export { keepAlive } from './lease/keep-alive.js';
 export { createClientWithSetting } from './private-setting.js';
 export { waitForMutex } from './recipes/etcd-mutex.js';

@@ -17,11 +17,11 @@ import {
 } from './arguments.js';
 import { METADATA, type Metadata } from './call-metadata.js';
 import type { CommonOptions, RetryOptions } from './common-options.js';
-import { DURATION, type Duration, toMs } from './duration.js';
-import type { Endpoint } from './endpoint.js';
-import type { Observer } from './observer.js';
-import type { Credentials } from './token.js';
+import type { Endpoint } from './endpoints/endpoint.js';
+import type { Observer } from './events/observer.js';
+import type { Credentials } from './tokens/token.js';
 import type { Transport } from './transport.js';
+import { DURATION, type Duration, toMs } from './values/duration.js';
 
 export type { RetryOptions };
 

@@ -9,7 +9,7 @@ import { systemClock } from '@kontiki/std/node';
 import { Authority, freePorts, type Identity } from '@kontiki-tools/harness';
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { connectGrpc } from '../src/adapters/grpc.js';
-import { endpointOf } from '../src/endpoint.js';
+import { endpointOf } from '../src/endpoints/endpoint.js';
 import * as grpcJs from '../src/grpc-js/index.js';
 import { connectGrpcJs } from '../src/grpc-js/transport.js';
 import { type Client, createClient, type MessageStream, type TlsMaterial, type Transport } from '../src/index.js';

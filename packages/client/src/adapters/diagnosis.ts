@@ -1,7 +1,7 @@
 import { connect as connectPlain, type Socket } from 'node:net';
 import { connect as connectTls } from 'node:tls';
 import { systemResolver } from '@kontiki/std/node';
-import { type Endpoint, type SocketAddress, socketAddressOf } from '../endpoint.js';
+import { type Endpoint, type SocketAddress, socketAddressOf } from '../endpoints/endpoint.js';
 import { isEtcdError } from '../errors.js';
 
 /** The preface of an HTTP/2 client with empty SETTINGS. @see RFC 9113 §3.4 */

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { GrpcChannel, type TlsMaterial } from '@kontiki/grpc/client';
 import type { Clock } from '@kontiki/std';
-import { type Endpoint, serverNameOf, socketAddressOf } from '../endpoint.js';
+import { type Endpoint, serverNameOf, socketAddressOf } from '../endpoints/endpoint.js';
 import { EtcdError } from '../errors.js';
 import type { CallOptions, Transport } from '../transport.js';
 import { diagnose } from './diagnosis.js';

@@ -1,7 +1,7 @@
 import { auth, rpc } from '@kontiki/proto';
 import { check, checkOptions, checkProperties, type Kind, NAME, oneOf, required, secret, TEXT } from '../arguments.js';
-import { type CallExecutor, REQUEST_OPTIONS, type RequestOptions } from '../call-executor.js';
-import { type Key, KeyPrefix, type Range, rangeOf, type Target } from '../key.js';
+import { type CallExecutor, REQUEST_OPTIONS, type RequestOptions } from '../calls/call-executor.js';
+import { type Key, KeyPrefix, type Range, rangeOf, type Target } from '../values/key.js';
 import { callRead, callWrite } from './invoke.js';
 
 const { methods } = rpc.AuthDefinition;

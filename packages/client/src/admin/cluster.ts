@@ -1,8 +1,8 @@
 import { rpc } from '@kontiki/proto';
 import { check, checkOptions, FLAG, type Kind, NAME } from '../arguments.js';
-import { type CallExecutor, REQUEST_OPTIONS, type RequestOptions } from '../call-executor.js';
-import { MEMBER_ID, type MemberId } from '../ids.js';
-import { withJsonIds } from '../json-ids.js';
+import { type CallExecutor, REQUEST_OPTIONS, type RequestOptions } from '../calls/call-executor.js';
+import { MEMBER_ID, type MemberId } from '../values/ids.js';
+import { withJsonIds } from '../values/json-ids.js';
 import { callRead, callWrite } from './invoke.js';
 
 const { methods } = rpc.ClusterDefinition;

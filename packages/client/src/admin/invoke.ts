@@ -1,6 +1,6 @@
 import type { DeepPartial, MethodDefinition } from '@kontiki/proto';
 import { checkOptions, type KindsOf, NAME } from '../arguments.js';
-import { type CallExecutor, REQUEST_OPTIONS, type RequestOptions } from '../call-executor.js';
+import { type CallExecutor, REQUEST_OPTIONS, type RequestOptions } from '../calls/call-executor.js';
 
 /** Options of calls that concern one member. */
 export interface MemberOptions extends RequestOptions {

@@ -1,9 +1,9 @@
 import { rpc } from '@kontiki/proto';
 import { COUNT, check, checkOptions, checkProperties, NAME, oneOf, required, TEXT } from '../arguments.js';
-import { type CallExecutor, REQUEST_OPTIONS, type RequestOptions } from '../call-executor.js';
+import { type CallExecutor, REQUEST_OPTIONS, type RequestOptions } from '../calls/call-executor.js';
 import { EtcdError } from '../errors.js';
-import { MEMBER_ID, type MemberId } from '../ids.js';
-import { withJsonIds } from '../json-ids.js';
+import { MEMBER_ID, type MemberId } from '../values/ids.js';
+import { withJsonIds } from '../values/json-ids.js';
 import { callRead, callWrite, MEMBER_OPTIONS, type MemberOptions } from './invoke.js';
 import { type SnapshotOptions, snapshot } from './snapshot.js';
 

@@ -2,9 +2,9 @@ import { rpc } from '@kontiki/proto';
 import { concat, equals } from '@kontiki/std';
 import { type Sha256, sha256 } from '../adapters/sha256.js';
 import { CALLBACK, checkOptions, FLAG, type KindsOf, NAME, SIGNAL } from '../arguments.js';
-import type { CallExecutor } from '../call-executor.js';
+import type { CallExecutor } from '../calls/call-executor.js';
+import type { OpenStream } from '../calls/open-stream.js';
 import { EtcdError } from '../errors.js';
-import type { OpenStream } from '../open-stream.js';
 
 /** Options of a snapshot. */
 export interface SnapshotOptions {

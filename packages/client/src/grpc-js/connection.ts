@@ -10,7 +10,7 @@ import {
   status,
 } from '@grpc/grpc-js';
 import type { GrpcOptions } from '../adapters/grpc.js';
-import { type Endpoint, serverNameOf } from '../endpoint.js';
+import { type Endpoint, serverNameOf } from '../endpoints/endpoint.js';
 import { connectionErrorOf, GrpcJsFailure } from './failure.js';
 
 export interface GrpcJsOptions extends GrpcOptions {

@@ -1,6 +1,6 @@
 import { type Client, Metadata, status } from '@grpc/grpc-js';
 import { diagnose } from '../adapters/diagnosis.js';
-import type { Endpoint } from '../endpoint.js';
+import type { Endpoint } from '../endpoints/endpoint.js';
 import { EtcdError } from '../errors.js';
 import type { CallOptions, ConnectingTransport, MessageStream, Transport } from '../transport.js';
 import { asBuffer, GrpcJsConnection, type GrpcJsOptions, MAX_DELAY_MS } from './connection.js';

@@ -1,4 +1,4 @@
-import type { CallExecutor } from '../call-executor.js';
+import type { CallExecutor } from '../calls/call-executor.js';
 import type { LeaseStream } from '../lease/stream.js';
 import type { WatchStream } from '../watch/stream.js';
 

@@ -1,12 +1,12 @@
 import { BinaryReader, BinaryWriter } from '@kontiki/proto';
 import { COUNT, type KindsOf, POSITIVE, warnOfSurplus } from '../arguments.js';
-import { type CallExecutor, type Method, REQUEST_OPTIONS, type RequestOptions } from '../call-executor.js';
+import { type CallExecutor, type Method, REQUEST_OPTIONS, type RequestOptions } from '../calls/call-executor.js';
 import { isEtcdError } from '../errors.js';
-import { historyChanged } from '../history.js';
-import type { Key, WireRange } from '../key.js';
-import type { KeyValue } from '../key-value.js';
+import { historyChanged } from '../history/history.js';
 import { type ListQuery, Paging } from '../policy/paging.js';
 import { AS, type CodecOrName } from '../typed/codec.js';
+import type { Key, WireRange } from '../values/key.js';
+import type { KeyValue } from '../values/key-value.js';
 import type { Format, ValueAs } from '../wire/format.js';
 import {
   FILTER_OPTIONS,

@@ -1,7 +1,7 @@
 import { BYTES, check, checkOptions, type Kind, oneOf, required, warnOfSurplus } from '../arguments.js';
-import type { Key, KeyPrefix } from '../key.js';
 import { grantLease, type Lease, type LeaseOptions } from '../lease/lease.js';
 import { CODEC, type Codec } from '../typed/codec.js';
+import type { Key, KeyPrefix } from '../values/key.js';
 import { Format } from '../wire/format.js';
 import type { OnInvalid } from '../wire/reader.js';
 import { Store } from './store.js';

@@ -2,15 +2,11 @@ import { BinaryReader, BinaryWriter } from '@kontiki/proto';
 import { RangeRequestTag } from '@kontiki/proto/tags';
 import { warnOnce } from '@kontiki/std';
 import { CHECKED, COUNT, checkOptions, type KindsOf, required, warnOfSurplus } from '../arguments.js';
-import { type Method, REQUEST_OPTIONS, type RequestOptions } from '../call-executor.js';
-import type { Duration } from '../duration.js';
+import { type Method, REQUEST_OPTIONS, type RequestOptions } from '../calls/call-executor.js';
+import { Outage } from '../calls/outage.js';
 import { isEtcdError } from '../errors.js';
-import { createProbe, PROBE } from '../history-probe.js';
-import { LEASE, LEASE_OR_KEEP, type LeaseRef } from '../ids.js';
-import { checkRange, type Key, type Range, rangeOf, type Target, type WireRange } from '../key.js';
-import type { KeyValue } from '../key-value.js';
+import { createProbe, PROBE } from '../history/history-probe.js';
 import { TTL } from '../lease/lease.js';
-import { Outage } from '../outage.js';
 import { Conditions } from '../txn/condition.js';
 import {
   DELETE_OPTIONS,
@@ -24,6 +20,10 @@ import {
 } from '../txn/op.js';
 import { Txn } from '../txn/txn.js';
 import { AS, type CodecOrName, none } from '../typed/codec.js';
+import type { Duration } from '../values/duration.js';
+import { LEASE, LEASE_OR_KEEP, type LeaseRef } from '../values/ids.js';
+import { checkRange, type Key, type Range, rangeOf, type Target, type WireRange } from '../values/key.js';
+import type { KeyValue } from '../values/key-value.js';
 import { type OnCompacted, WATCH_OPTIONS, type WatchOptions } from '../watch/options.js';
 import { RangeCache, REPLICA_OPTIONS, type ReplicaOptions } from '../watch/range-cache.js';
 import { type ResetEvent, Watch } from '../watch/watch.js';

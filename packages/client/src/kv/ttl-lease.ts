@@ -1,11 +1,11 @@
 import { equals, warnOnce } from '@kontiki/std';
-import type { RequestOptions } from '../call-executor.js';
-import { type Duration, toMs } from '../duration.js';
+import type { RequestOptions } from '../calls/call-executor.js';
 import { mayBeApplied } from '../error-table.js';
 import { EtcdError, isEtcdError } from '../errors.js';
-import { type LeaseId, leaseId } from '../ids.js';
 import { grantLease, leaseStatus, revokeLease } from '../lease/lease.js';
 import { renewOnce } from '../lease/renew-once.js';
+import { type Duration, toMs } from '../values/duration.js';
+import { type LeaseId, leaseId } from '../values/ids.js';
 import type { Connection } from './connection.js';
 
 /** A write of one key with a `ttl`. */

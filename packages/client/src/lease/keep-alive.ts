@@ -1,6 +1,6 @@
 import type { rpc } from '@kontiki/proto';
-import type { CallExecutor } from '../call-executor.js';
-import type { LeaseId } from '../ids.js';
+import type { CallExecutor } from '../calls/call-executor.js';
+import type { LeaseId } from '../values/ids.js';
 import { Lease } from './lease.js';
 import type { LeaseStream } from './stream.js';
 

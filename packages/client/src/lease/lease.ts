@@ -1,12 +1,12 @@
 import { rpc } from '@kontiki/proto';
 import { type AsyncClosable, warnOnce } from '@kontiki/std';
 import { check, checkOptions, FLAG, type Kind, type KindsOf, required } from '../arguments.js';
-import { type CallExecutor, type Method, REQUEST_OPTIONS, type RequestOptions } from '../call-executor.js';
-import { canceled } from '../cancellation.js';
-import { DURATION, type Duration, toMs } from '../duration.js';
+import { canceled } from '../async/cancellation.js';
+import { type CallExecutor, type Method, REQUEST_OPTIONS, type RequestOptions } from '../calls/call-executor.js';
 import { EtcdError, isEtcdError } from '../errors.js';
-import { LEASE_ID, type LeaseId, leaseId } from '../ids.js';
-import { withJsonIds } from '../json-ids.js';
+import { DURATION, type Duration, toMs } from '../values/duration.js';
+import { LEASE_ID, type LeaseId, leaseId } from '../values/ids.js';
+import { withJsonIds } from '../values/json-ids.js';
 import { renewOnce } from './renew-once.js';
 import type { LeaseStream, TrackedLease } from './stream.js';
 

@@ -1,8 +1,8 @@
 import { rpc } from '@kontiki/proto';
 import { checkOptions } from '../arguments.js';
-import { type CallExecutor, type Method, REQUEST_OPTIONS, type RequestOptions } from '../call-executor.js';
-import type { LeaseId } from '../ids.js';
-import { withJsonIds } from '../json-ids.js';
+import { type CallExecutor, type Method, REQUEST_OPTIONS, type RequestOptions } from '../calls/call-executor.js';
+import type { LeaseId } from '../values/ids.js';
+import { withJsonIds } from '../values/json-ids.js';
 import { type Lease, type LeaseStatus, leaseStatus, revokeLease, type StatusOptions, startLease } from './lease.js';
 import type { LeaseStream } from './stream.js';
 

@@ -1,8 +1,8 @@
 import { rpc } from '@kontiki/proto';
-import type { CallExecutor } from '../call-executor.js';
-import type { LeaseId } from '../ids.js';
-import { LinkedAbortController } from '../linked-abort-controller.js';
-import type { OpenStream } from '../open-stream.js';
+import { LinkedAbortController } from '../async/linked-abort-controller.js';
+import type { CallExecutor } from '../calls/call-executor.js';
+import type { OpenStream } from '../calls/open-stream.js';
+import type { LeaseId } from '../values/ids.js';
 import { KEEP_ALIVE } from './stream.js';
 
 /** Also for callers without a time limit. */

@@ -1,11 +1,11 @@
 import { BinaryWriter, rpc } from '@kontiki/proto';
 import { LeaseKeepAliveRequestTag } from '@kontiki/proto/tags';
 import type { Clock, Timer } from '@kontiki/std';
-import type { CallExecutor } from '../call-executor.js';
+import type { CallExecutor } from '../calls/call-executor.js';
+import { ReconnectingStream } from '../calls/reconnecting-stream.js';
 import { EtcdError } from '../errors.js';
-import type { LeaseId } from '../ids.js';
 import { RenewalSchedule } from '../policy/renewal-schedule.js';
-import { ReconnectingStream } from '../reconnecting-stream.js';
+import type { LeaseId } from '../values/ids.js';
 
 export const KEEP_ALIVE = '/etcdserverpb.Lease/LeaseKeepAlive';
 

@@ -1,7 +1,7 @@
 import { compare } from '@kontiki/std';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { WireRange } from '../key.js';
+import type { WireRange } from '../values/key.js';
 import type { Sort } from '../wire/range-request.js';
 import { type PageRequest, Paging } from './paging.js';
 

@@ -1,6 +1,6 @@
 import { toLatin1 } from '@kontiki/std';
 import { EtcdError } from '../errors.js';
-import type { WireRange } from '../key.js';
+import type { WireRange } from '../values/key.js';
 import type { FilterOptions, Sort } from '../wire/range-request.js';
 
 /** Sorting, filters and limit of a list. */

@@ -1,7 +1,7 @@
 import { errors } from '@kontiki/proto';
+import { Fifo } from '../async/fifo.js';
 import { codeOf } from '../error-table.js';
 import { EtcdError } from '../errors.js';
-import { Fifo } from '../fifo.js';
 import type { WatchHead } from '../wire/watch-response.js';
 import { ProgressRequests, type ProgressState } from './progress-requests.js';
 import { type Failure, outcomeOf } from './retry.js';

@@ -3,9 +3,9 @@
  * does not tell a participant that was disconnected meanwhile. Therefore nobody passes before every key is marked.
  */
 import { EtcdError, isEtcdError } from '../errors.js';
-import { historyChanged } from '../history.js';
-import type { KeyValue } from '../key-value.js';
+import { historyChanged } from '../history/history.js';
 import type { Namespace } from '../kv/namespace.js';
+import type { KeyValue } from '../values/key-value.js';
 import { FOLLOW_STATE } from './follow-state.js';
 import { keyGone } from './own-key.js';
 import { retryUntilAnswered } from './retry-until-answered.js';

@@ -1,7 +1,7 @@
 import { checkOptions, POSITIVE, required } from '../arguments.js';
-import type { RequestOptions } from '../call-executor.js';
-import type { LeaseRef } from '../ids.js';
+import type { RequestOptions } from '../calls/call-executor.js';
 import type { Namespace } from '../kv/namespace.js';
+import type { LeaseRef } from '../values/ids.js';
 import { waitUntilComplete } from './barrier-arrivals.js';
 import { Candidates } from './candidates.js';
 import { HeldKey } from './held-key.js';

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { TestEnvironment } from '../../test/support/environment.js';
 import type { Client } from '../client.js';
-import { leaseId } from '../ids.js';
+import { leaseId } from '../values/ids.js';
 import {
   discover,
   doubleBarrier,

@@ -1,9 +1,9 @@
 import { toLatin1 } from '@kontiki/std';
 import type { EtcdError } from '../errors.js';
-import { Entry, type KeyValue } from '../key-value.js';
 import type { Namespace } from '../kv/namespace.js';
 import type { Store } from '../kv/store.js';
 import { text } from '../typed/codec.js';
+import { Entry, type KeyValue } from '../values/key-value.js';
 
 /** A key as {@link Candidates} reads it. If the value is not text, it is the error to throw when it is used. */
 type Read = KeyValue<string | EtcdError | undefined, Uint8Array>;

@@ -1,11 +1,11 @@
 import { type AsyncClosable, equals, warnOnce } from '@kontiki/std';
 import { CALLBACK, check, checkOptions, isObject, type Kind, type KindsOf, oneOf, SIGNAL } from '../arguments.js';
-import type { RequestOptions } from '../call-executor.js';
-import { callListener } from '../call-listener.js';
+import type { RequestOptions } from '../calls/call-executor.js';
 import { EtcdError } from '../errors.js';
-import type { KeyValue } from '../key-value.js';
+import { callListener } from '../events/call-listener.js';
 import type { Namespace } from '../kv/namespace.js';
 import type { StandardSchema } from '../typed/standard-schema.js';
+import type { KeyValue } from '../values/key-value.js';
 import type { RangeCache } from '../watch/range-cache.js';
 import { checkNamed } from './named.js';
 import { type CompletedDefault, completeDefault } from './setting-defaults.js';

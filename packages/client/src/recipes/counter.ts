@@ -1,5 +1,5 @@
 import { check, type Kind } from '../arguments.js';
-import type { RequestOptions } from '../call-executor.js';
+import type { RequestOptions } from '../calls/call-executor.js';
 import type { Namespace } from '../kv/namespace.js';
 import type { Store } from '../kv/store.js';
 import { type Codec, text } from '../typed/codec.js';

@@ -1,11 +1,11 @@
 import { equals } from '@kontiki/std';
 import { BYTES, check, checkOptions, SIGNAL } from '../arguments.js';
-import type { RequestOptions } from '../call-executor.js';
+import { interruptible } from '../async/interruptible.js';
+import type { RequestOptions } from '../calls/call-executor.js';
 import { EtcdError } from '../errors.js';
-import { interruptible } from '../interruptible.js';
-import { toBytes } from '../key.js';
-import type { KeyValue } from '../key-value.js';
 import type { Namespace } from '../kv/namespace.js';
+import { toBytes } from '../values/key.js';
+import type { KeyValue } from '../values/key-value.js';
 import { Candidates } from './candidates.js';
 import { HeldKey } from './held-key.js';
 import { checkNamed } from './named.js';

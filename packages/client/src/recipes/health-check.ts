@@ -1,7 +1,7 @@
 import { warnOnce } from '@kontiki/std';
 import { describe } from '../arguments.js';
-import type { CallExecutor } from '../call-executor.js';
-import { LinkedAbortController } from '../linked-abort-controller.js';
+import { LinkedAbortController } from '../async/linked-abort-controller.js';
+import type { CallExecutor } from '../calls/call-executor.js';
 
 /** A check is overdue after its interval, but not earlier than this. */
 const MIN_OVERDUE_MS = 1_000;

@@ -1,6 +1,6 @@
 /* A valid lease does not prove that its keys exist: anybody with the permission can delete them. */
 import { messageOf, warnOnce } from '@kontiki/std';
-import { addAbortListener, removeAbortListener } from '../abort-listeners.js';
+import { addAbortListener, removeAbortListener } from '../async/abort-listeners.js';
 import { EtcdError, isEtcdError } from '../errors.js';
 import type { Namespace } from '../kv/namespace.js';
 import { FOLLOW_STATE } from './follow-state.js';

@@ -1,10 +1,10 @@
 import { type AsyncClosable, toLatin1 } from '@kontiki/std';
 import { check, checkOptions, type Kind, type KindsOf, listOf, made } from '../arguments.js';
-import { REQUEST_OPTIONS, type RequestOptions } from '../call-executor.js';
+import { LinkedAbortController } from '../async/linked-abort-controller.js';
+import { REQUEST_OPTIONS, type RequestOptions } from '../calls/call-executor.js';
 import { mayBeApplied, needsOperator } from '../error-table.js';
 import { EtcdError } from '../errors.js';
 import type { Namespace } from '../kv/namespace.js';
-import { LinkedAbortController } from '../linked-abort-controller.js';
 import type { Condition } from '../txn/condition.js';
 import type { Op } from '../txn/op.js';
 import { CODEC, type Codec, text } from '../typed/codec.js';

@@ -1,11 +1,11 @@
 import { checkOptions, type KindsOf } from '../arguments.js';
-import { unlessAborted } from '../cancellation.js';
-import { DURATION } from '../duration.js';
+import { unlessAborted } from '../async/cancellation.js';
+import { LinkedAbortController } from '../async/linked-abort-controller.js';
 import { isTransient, mayBeApplied, needsOperator } from '../error-table.js';
 import { EtcdError, isEtcdError } from '../errors.js';
 import type { Namespace } from '../kv/namespace.js';
-import { LinkedAbortController } from '../linked-abort-controller.js';
 import type { Condition } from '../txn/condition.js';
+import { DURATION } from '../values/duration.js';
 import { Candidates } from './candidates.js';
 import { deleteLatePuts, deleteUncertainPut } from './delete-late-puts.js';
 import { keyGone, whenGone } from './own-key.js';

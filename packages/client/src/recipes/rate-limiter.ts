@@ -1,7 +1,7 @@
 import { checkOptions, type Kind, type KindsOf, POSITIVE, required } from '../arguments.js';
-import { DURATION, type Duration, toMs } from '../duration.js';
+import { backOff } from '../calls/outage.js';
 import type { Namespace } from '../kv/namespace.js';
-import { backOff } from '../outage.js';
+import { DURATION, type Duration, toMs } from '../values/duration.js';
 import { checkNamed } from './named.js';
 import { retryUntilAnswered } from './retry-until-answered.js';
 import { WAIT_OPTIONS, type WaitOptions, withWaitLimit } from './wait-limit.js';

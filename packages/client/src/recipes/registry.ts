@@ -10,16 +10,16 @@ import {
   SIGNAL,
   warnOfIgnored,
 } from '../arguments.js';
-import { unlessAborted } from '../cancellation.js';
-import { DURATION, type Duration, toMs } from '../duration.js';
+import { unlessAborted } from '../async/cancellation.js';
+import { LinkedAbortController } from '../async/linked-abort-controller.js';
+import { Outage } from '../calls/outage.js';
 import { isRepairable, isTransient } from '../error-table.js';
 import { EtcdError, isEtcdError } from '../errors.js';
-import type { KeyValue } from '../key-value.js';
 import type { Namespace } from '../kv/namespace.js';
-import { LinkedAbortController } from '../linked-abort-controller.js';
-import { Outage } from '../outage.js';
 import type { Op } from '../txn/op.js';
 import { type Codec, json } from '../typed/codec.js';
+import { DURATION, type Duration, toMs } from '../values/duration.js';
+import type { KeyValue } from '../values/key-value.js';
 import type { RangeCache } from '../watch/range-cache.js';
 import { repeatCheck } from './health-check.js';
 import { checkNamed } from './named.js';

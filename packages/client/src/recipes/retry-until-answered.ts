@@ -1,7 +1,7 @@
-import type { CallExecutor } from '../call-executor.js';
+import type { CallExecutor } from '../calls/call-executor.js';
+import { Outage } from '../calls/outage.js';
 import { isRepairable, isTransient } from '../error-table.js';
 import type { EtcdError } from '../errors.js';
-import { Outage } from '../outage.js';
 
 /**
  * Retries a call until it succeeds, fails for good, or the signal aborts. The call must be idempotent, because it is also

@@ -1,11 +1,11 @@
 import { warnOnce } from '@kontiki/std';
 import { CALLBACK, check, checkOptions, isObject, type Kind, type KindsOf, SIGNAL } from '../arguments.js';
-import { canceled } from '../cancellation.js';
-import { DURATION, type Duration, toMs } from '../duration.js';
+import { canceled } from '../async/cancellation.js';
 import { EtcdError } from '../errors.js';
-import type { KeyValue } from '../key-value.js';
 import type { Namespace } from '../kv/namespace.js';
 import type { Condition } from '../txn/condition.js';
+import { DURATION, type Duration, toMs } from '../values/duration.js';
+import type { KeyValue } from '../values/key-value.js';
 import { checkNamed } from './named.js';
 import { retryUntilAnswered } from './retry-until-answered.js';
 

@@ -1,11 +1,11 @@
 import type { AsyncClosable } from '@kontiki/std';
 import { check, checkOptions, isObject, type Kind, type KindsOf, OBJECT } from '../arguments.js';
-import { REQUEST_OPTIONS, type RequestOptions } from '../call-executor.js';
-import { DURATION, type Duration } from '../duration.js';
+import { LinkedAbortController } from '../async/linked-abort-controller.js';
+import { REQUEST_OPTIONS, type RequestOptions } from '../calls/call-executor.js';
 import { EtcdError } from '../errors.js';
 import { NAMESPACE, type Namespace } from '../kv/namespace.js';
 import type { Lease } from '../lease/lease.js';
-import { LinkedAbortController } from '../linked-abort-controller.js';
+import { DURATION, type Duration } from '../values/duration.js';
 import { candidateKey } from './candidates.js';
 
 /** Default time until the keys of a crashed process are released. */

@@ -11,17 +11,17 @@ import {
   POSITIVE,
   TEXT,
 } from '../arguments.js';
-import { REQUEST_OPTIONS, type RequestOptions } from '../call-executor.js';
+import { REQUEST_OPTIONS, type RequestOptions } from '../calls/call-executor.js';
+import { backOff } from '../calls/outage.js';
 import { EtcdError, isEtcdError } from '../errors.js';
-import { historyChanged } from '../history.js';
-import type { LeaseRef } from '../ids.js';
-import { toBytes } from '../key.js';
-import type { KeyValue } from '../key-value.js';
+import { historyChanged } from '../history/history.js';
 import type { Store } from '../kv/store.js';
-import { backOff } from '../outage.js';
 import type { Backoff } from '../policy/retry.js';
 import type { Condition } from '../txn/condition.js';
 import type { Op } from '../txn/op.js';
+import type { LeaseRef } from '../values/ids.js';
+import { toBytes } from '../values/key.js';
+import type { KeyValue } from '../values/key-value.js';
 
 /**
  * Which concurrent changes cause a transaction to run again. Each level allows more than the one before:

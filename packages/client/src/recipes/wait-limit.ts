@@ -1,9 +1,9 @@
 import { type KindsOf, SIGNAL } from '../arguments.js';
-import type { CallExecutor } from '../call-executor.js';
-import { canceled } from '../cancellation.js';
-import { DURATION, type Duration, toMs } from '../duration.js';
+import { canceled } from '../async/cancellation.js';
+import { LinkedAbortController } from '../async/linked-abort-controller.js';
+import type { CallExecutor } from '../calls/call-executor.js';
 import { EtcdError, isEtcdError } from '../errors.js';
-import { LinkedAbortController } from '../linked-abort-controller.js';
+import { DURATION, type Duration, toMs } from '../values/duration.js';
 
 /** How long to wait. */
 export interface WaitOptions {

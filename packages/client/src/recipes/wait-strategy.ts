@@ -1,9 +1,9 @@
 import { toLatin1 } from '@kontiki/std';
-import { historyChanged } from '../history.js';
-import type { Key, Range } from '../key.js';
+import { historyChanged } from '../history/history.js';
 import type { Namespace } from '../kv/namespace.js';
 import type { Store } from '../kv/store.js';
 import type { Condition } from '../txn/condition.js';
+import type { Key, Range } from '../values/key.js';
 import type { Candidates } from './candidates.js';
 import { FOLLOW_STATE } from './follow-state.js';
 import { keyGone } from './own-key.js';

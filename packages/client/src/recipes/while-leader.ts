@@ -1,10 +1,10 @@
 import { CALLBACK, check, checkOptions, type KindsOf, SIGNAL, TEXT } from '../arguments.js';
-import { canceled } from '../cancellation.js';
-import { DURATION, type Duration } from '../duration.js';
+import { canceled } from '../async/cancellation.js';
+import { LinkedAbortController } from '../async/linked-abort-controller.js';
+import { Outage } from '../calls/outage.js';
 import { type EtcdError, isEtcdError } from '../errors.js';
 import type { Namespace } from '../kv/namespace.js';
-import { LinkedAbortController } from '../linked-abort-controller.js';
-import { Outage } from '../outage.js';
+import { DURATION, type Duration } from '../values/duration.js';
 import { election, type Leadership } from './election.js';
 import { checkNamed } from './named.js';
 import { retryUntilAnswered } from './retry-until-answered.js';

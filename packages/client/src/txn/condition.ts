@@ -1,8 +1,8 @@
 import { type BinaryWriter, rpc } from '@kontiki/proto';
 import { CompareTag } from '@kontiki/proto/tags';
 import { COUNT, check } from '../arguments.js';
-import { LEASE_ID } from '../ids.js';
-import { isRange, type Key, type Target } from '../key.js';
+import { LEASE_ID } from '../values/ids.js';
+import { isRange, type Key, type Target } from '../values/key.js';
 import type { Format } from '../wire/format.js';
 
 /** A condition of a transaction. */

@@ -1,10 +1,10 @@
 import type { BinaryReader, BinaryWriter } from '@kontiki/proto';
 import { RequestOpTag } from '@kontiki/proto/tags';
 import { COUNT, check, checkOptions, FLAG, type KindsOf, made } from '../arguments.js';
-import { idOf, LEASE_OR_KEEP, type LeaseRef } from '../ids.js';
-import type { Key, Target } from '../key.js';
-import type { KeyValue } from '../key-value.js';
 import { AS, type CodecOrName } from '../typed/codec.js';
+import { idOf, LEASE_OR_KEEP, type LeaseRef } from '../values/ids.js';
+import type { Key, Target } from '../values/key.js';
+import type { KeyValue } from '../values/key-value.js';
 import type { Format, ValueAs } from '../wire/format.js';
 import {
   FILTER_OPTIONS,

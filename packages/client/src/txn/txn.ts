@@ -1,9 +1,9 @@
 import { BinaryReader, BinaryWriter } from '@kontiki/proto';
 import { RequestOpTag, TxnRequestTag, TxnResponseTag } from '@kontiki/proto/tags';
 import { CALLBACK, check, checkOptions, listOf, made } from '../arguments.js';
-import { type CallExecutor, type Method, REQUEST_OPTIONS, type RequestOptions } from '../call-executor.js';
+import { type CallExecutor, type Method, REQUEST_OPTIONS, type RequestOptions } from '../calls/call-executor.js';
 import { EtcdError } from '../errors.js';
-import type { Key } from '../key.js';
+import type { Key } from '../values/key.js';
 import type { Format } from '../wire/format.js';
 import { readRevision } from '../wire/header.js';
 import { type Condition, Conditions } from './condition.js';

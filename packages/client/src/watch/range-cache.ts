@@ -1,5 +1,4 @@
 import { type AsyncClosable, messageOf, synchronous, toLatin1, warnOnce } from '@kontiki/std';
-import { addAbortListener, removeAbortListener } from '../abort-listeners.js';
 import {
   BYTES,
   CALLBACK,
@@ -13,15 +12,16 @@ import {
   oneOf,
   SIGNAL,
 } from '../arguments.js';
-import { callListener } from '../call-listener.js';
-import { canceled } from '../cancellation.js';
+import { addAbortListener, removeAbortListener } from '../async/abort-listeners.js';
+import { canceled } from '../async/cancellation.js';
+import { interruptible } from '../async/interruptible.js';
+import { summaryOf } from '../calls/outage.js';
 import { EtcdError, isEtcdError } from '../errors.js';
-import { type History, historyChanged } from '../history.js';
-import { interruptible } from '../interruptible.js';
-import type { Key } from '../key.js';
-import type { KeyValue } from '../key-value.js';
-import { summaryOf } from '../outage.js';
+import { callListener } from '../events/call-listener.js';
+import { type History, historyChanged } from '../history/history.js';
 import { AS, type CodecOrName } from '../typed/codec.js';
+import type { Key } from '../values/key.js';
+import type { KeyValue } from '../values/key-value.js';
 import type { Page } from '../wire/reader.js';
 import type { KeyEvent, WatchBatch } from '../wire/watch-response.js';
 import type { ResetEvent, Watch, WatchStatus } from './watch.js';

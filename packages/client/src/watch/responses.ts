@@ -1,7 +1,7 @@
 import { type kv, rpc } from '@kontiki/proto';
-import type { CallExecutor } from '../call-executor.js';
+import { Fifo } from '../async/fifo.js';
+import type { CallExecutor } from '../calls/call-executor.js';
 import type { EtcdError } from '../errors.js';
-import { Fifo } from '../fifo.js';
 import type { WatchConsumer, WatchStream } from './stream.js';
 
 /** With so many unread bytes, the watch is paused on the server until all are read. */

@@ -1,5 +1,5 @@
 import type { EtcdError } from '../errors.js';
-import type { Key } from '../key.js';
+import type { Key } from '../values/key.js';
 import type { Page } from '../wire/reader.js';
 import type { StateRead, StateReads, StateSource } from './state-reads.js';
 

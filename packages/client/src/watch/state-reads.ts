@@ -1,10 +1,10 @@
 import { BinaryReader, BinaryWriter } from '@kontiki/proto';
 import { RequestOpTag, TxnRequestTag, TxnResponseTag } from '@kontiki/proto/tags';
-import type { CallExecutor, Method } from '../call-executor.js';
-import { canceled } from '../cancellation.js';
+import { canceled } from '../async/cancellation.js';
+import { Fifo } from '../async/fifo.js';
+import type { CallExecutor, Method } from '../calls/call-executor.js';
 import { isTransient } from '../error-table.js';
-import { Fifo } from '../fifo.js';
-import type { Key, WireRange } from '../key.js';
+import type { Key, WireRange } from '../values/key.js';
 import { readRevision } from '../wire/header.js';
 import { writeRange } from '../wire/range-request.js';
 import type { Page, Reader } from '../wire/reader.js';

@@ -1,10 +1,10 @@
 import { BinaryWriter } from '@kontiki/proto';
 import { WatchCancelRequestTag, WatchRequestTag } from '@kontiki/proto/tags';
-import type { CallExecutor } from '../call-executor.js';
+import type { CallExecutor } from '../calls/call-executor.js';
+import { ReconnectingStream } from '../calls/reconnecting-stream.js';
 import type { EtcdError } from '../errors.js';
-import type { WireRange } from '../key.js';
 import { WatchSession } from '../policy/watch-session.js';
-import { ReconnectingStream } from '../reconnecting-stream.js';
+import type { WireRange } from '../values/key.js';
 import { type ReadHead, readWatchHead, type WatchFields, writeCreate } from '../wire/watch-response.js';
 import { StateReads } from './state-reads.js';
 

@@ -6,6 +6,6 @@
 
 export type { CommonOptions } from '../common-options.js';
 export { EtcdError, type EtcdErrorCode, isEtcdError } from '../errors.js';
-export { type LeaseId, leaseId } from '../ids.js';
 export { bytes, type Codec, json, none, text } from '../typed/codec.js';
+export { type LeaseId, leaseId } from '../values/ids.js';
 export { createClient, type WebClient, type WebClientOptions } from './client.js';

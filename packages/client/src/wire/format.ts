@@ -1,7 +1,7 @@
 import { describe, isBytes } from '../arguments.js';
 import { EtcdError } from '../errors.js';
-import type { Key, KeyPrefix } from '../key.js';
 import { type Codec, type CodecOrName, codecOf, type Decoded } from '../typed/codec.js';
+import type { Key, KeyPrefix } from '../values/key.js';
 import { type OnInvalid, Reader } from './reader.js';
 
 /** The type of values that are read with `as: A`, where `V` is the default. */

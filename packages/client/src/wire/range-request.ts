@@ -1,8 +1,8 @@
 import { type BinaryWriter, rpc } from '@kontiki/proto';
 import { RangeRequestTag } from '@kontiki/proto/tags';
 import { COUNT, FLAG, type Kind, type KindsOf } from '../arguments.js';
-import type { WireRange } from '../key.js';
 import { none } from '../typed/codec.js';
+import type { WireRange } from '../values/key.js';
 
 /** Sort key. */
 export type SortBy = 'key' | 'version' | 'create' | 'mod' | 'value';

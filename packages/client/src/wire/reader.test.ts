@@ -1,8 +1,8 @@
 import { BinaryReader, rpc } from '@kontiki/proto';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { KeyPrefix } from '../key.js';
 import { bytes, type Codec, json, text } from '../typed/codec.js';
+import { KeyPrefix } from '../values/key.js';
 import { isSkipped, type OnInvalid, Reader } from './reader.js';
 import { batchesOf, readEvents, readWatchHead } from './watch-response.js';
 

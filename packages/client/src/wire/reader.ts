@@ -1,10 +1,10 @@
 import { BinaryReader } from '@kontiki/proto';
 import { DeleteRangeResponseTag, KeyValueTag, PutResponseTag, RangeResponseTag } from '@kontiki/proto/tags';
 import { EtcdError } from '../errors.js';
-import type { LeaseId } from '../ids.js';
-import type { Key, KeyPrefix } from '../key.js';
-import { Entry, type KeyValue } from '../key-value.js';
 import { type Codec, text } from '../typed/codec.js';
+import type { LeaseId } from '../values/ids.js';
+import type { Key, KeyPrefix } from '../values/key.js';
+import { Entry, type KeyValue } from '../values/key-value.js';
 import { readRevision } from './header.js';
 
 /** What to do with an invalid value: `throw` an `INVALID_VALUE`, `skip` the key like a missing one, or replace it. */

@@ -1,7 +1,7 @@
 import { BinaryReader, type BinaryWriter } from '@kontiki/proto';
 import { EventTag, WatchCreateRequestTag, WatchRequestTag, WatchResponseTag } from '@kontiki/proto/tags';
-import type { Key, WireRange } from '../key.js';
-import type { KeyValue } from '../key-value.js';
+import type { Key, WireRange } from '../values/key.js';
+import type { KeyValue } from '../values/key-value.js';
 import { readRevision } from './header.js';
 import { isSkipped, type Reader } from './reader.js';
 

@@ -1,6 +1,6 @@
 import type { BinaryWriter } from '@kontiki/proto';
 import { DeleteRangeRequestTag, PutRequestTag } from '@kontiki/proto/tags';
-import type { Key, KeyPrefix, WireRange } from '../key.js';
+import type { Key, KeyPrefix, WireRange } from '../values/key.js';
 
 /** The fields of a PutRequest except the key. */
 export interface PutFields {

@@ -1,4 +1,4 @@
-import { EtcdError } from './errors.js';
+import { EtcdError } from '../errors.js';
 
 /** The address of a server, as configured and as transports need it. */
 export interface Endpoint {

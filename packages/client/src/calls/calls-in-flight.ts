@@ -1,7 +1,7 @@
 import type { Clock } from '@kontiki/std';
-import { nextTask } from './adapters/clock.js';
-import { closed } from './call-errors.js';
-import { withTimeout } from './with-timeout.js';
+import { nextTask } from '../adapters/clock.js';
+import { withTimeout } from '../async/with-timeout.js';
+import { closed } from '../call-errors.js';
 
 /** Counts the unary calls of a client, so that it can wait for them before it closes. */
 export class CallsInFlight {

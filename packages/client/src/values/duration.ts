@@ -1,4 +1,4 @@
-import { invalid, type Kind } from './arguments.js';
+import { invalid, type Kind } from '../arguments.js';
 
 /** Milliseconds, or a number with a unit: `'250ms'`, `'15s'`, `'5m'`, `'1h'`, `'7d'`. */
 export type Duration = number | `${number}${'ms' | 's' | 'm' | 'h' | 'd'}`;

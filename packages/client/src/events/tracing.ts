@@ -1,4 +1,4 @@
-import { check, made } from './arguments.js';
+import { check, made } from '../arguments.js';
 import type { Observer } from './observer.js';
 
 /** The required part of the Tracer of `@opentelemetry/api`. */

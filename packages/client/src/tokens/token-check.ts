@@ -1,14 +1,14 @@
 import { rpc } from '@kontiki/proto';
 import type { Clock } from '@kontiki/std';
-import { toFailure } from './call-errors.js';
-import type { CallMetadata } from './call-metadata.js';
-import { isRepairable, type Outcome } from './error-table.js';
-import type { History } from './history.js';
-import { PROBE } from './history-probe.js';
-import { outcomeOf } from './policy/retry.js';
-import type { RetryEvents } from './retry-events.js';
+import { toFailure } from '../call-errors.js';
+import type { CallMetadata } from '../call-metadata.js';
+import { isRepairable, type Outcome } from '../error-table.js';
+import type { RetryEvents } from '../events/retry-events.js';
+import type { History } from '../history/history.js';
+import { PROBE } from '../history/history-probe.js';
+import { outcomeOf } from '../policy/retry.js';
+import type { Transport } from '../transport.js';
 import type { Token } from './token.js';
-import type { Transport } from './transport.js';
 
 /** A request without a response for this long is a reason to check its token. */
 export const SILENCE_MS = 1_000;

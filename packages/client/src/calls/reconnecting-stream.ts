@@ -1,12 +1,12 @@
 import type { Timer } from '@kontiki/std';
-import { isFinal } from './call-errors.js';
+import { isFinal } from '../call-errors.js';
+import { EtcdError } from '../errors.js';
+import type { Mark } from '../history/history.js';
+import { waitMs } from '../policy/retry.js';
+import { SILENCE_MS } from '../tokens/token-check.js';
+import { headerOf } from '../wire/header.js';
 import type { CallExecutor } from './call-executor.js';
-import { EtcdError } from './errors.js';
-import type { Mark } from './history.js';
 import type { OpenStream, StreamEnd } from './open-stream.js';
-import { waitMs } from './policy/retry.js';
-import { SILENCE_MS } from './token-check.js';
-import { headerOf } from './wire/header.js';
 
 /** Callbacks of the owner of a stream. */
 export interface StreamCallbacks {

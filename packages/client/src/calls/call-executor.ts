@@ -1,7 +1,9 @@
 import { errors } from '@kontiki/proto';
 import type { Clock, Random } from '@kontiki/std';
-import { addAbortListener, removeAbortListener } from './abort-listeners.js';
-import { type KindsOf, SIGNAL } from './arguments.js';
+import { type KindsOf, SIGNAL } from '../arguments.js';
+import { addAbortListener, removeAbortListener } from '../async/abort-listeners.js';
+import { canceled, unlessAborted } from '../async/cancellation.js';
+import { withTimeout } from '../async/with-timeout.js';
 import {
   atDeadline,
   closed,
@@ -13,28 +15,26 @@ import {
   toError,
   toFailure,
   withEarlier,
-} from './call-errors.js';
-import { callListener } from './call-listener.js';
-import { CallMetadata, callOptions, type Metadata } from './call-metadata.js';
+} from '../call-errors.js';
+import { CallMetadata, callOptions, type Metadata } from '../call-metadata.js';
+import { ClusterCheck } from '../endpoints/cluster-check.js';
+import { EndpointPicker, failedStream } from '../endpoints/endpoint-picker.js';
+import type { EndpointPool, PooledEndpoint } from '../endpoints/endpoint-pool.js';
+import { HungEndpoints } from '../endpoints/hung-endpoints.js';
+import { codeOf } from '../error-table.js';
+import { EtcdError, isEtcdError } from '../errors.js';
+import { callListener } from '../events/call-listener.js';
+import type { CallEnd, Observer } from '../events/observer.js';
+import { RetryEvents } from '../events/retry-events.js';
+import { History } from '../history/history.js';
+import { createProbe, PROBE } from '../history/history-probe.js';
+import { ResponseCheck } from '../history/response-check.js';
+import { type Backoff, decideRetry, type Failure, outcomeOf, waitMs } from '../policy/retry.js';
+import { type Credentials, Token } from '../tokens/token.js';
+import { SILENCE_MS, TokenCheck } from '../tokens/token-check.js';
+import { DURATION, type Duration, toMs } from '../values/duration.js';
 import { CallsInFlight } from './calls-in-flight.js';
-import { canceled, unlessAborted } from './cancellation.js';
-import { ClusterCheck } from './cluster-check.js';
-import { DURATION, type Duration, toMs } from './duration.js';
-import { EndpointPicker, failedStream } from './endpoint-picker.js';
-import type { EndpointPool, PooledEndpoint } from './endpoint-pool.js';
-import { codeOf } from './error-table.js';
-import { EtcdError, isEtcdError } from './errors.js';
-import { History } from './history.js';
-import { createProbe, PROBE } from './history-probe.js';
-import { HungEndpoints } from './hung-endpoints.js';
-import type { CallEnd, Observer } from './observer.js';
 import type { OpenStream } from './open-stream.js';
-import { type Backoff, decideRetry, type Failure, outcomeOf, waitMs } from './policy/retry.js';
-import { ResponseCheck } from './response-check.js';
-import { RetryEvents } from './retry-events.js';
-import { type Credentials, Token } from './token.js';
-import { SILENCE_MS, TokenCheck } from './token-check.js';
-import { withTimeout } from './with-timeout.js';
 
 /** Options of every call. */
 export interface RequestOptions {

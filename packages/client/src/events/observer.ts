@@ -1,4 +1,4 @@
-import type { EtcdError } from './errors.js';
+import type { EtcdError } from '../errors.js';
 
 /** The start of a call. */
 export interface CallStart {

@@ -1,7 +1,7 @@
 import { rpc } from '@kontiki/proto';
 import type { Clock } from '@kontiki/std';
-import { check, type KindsOf, NAME, required, secret, TEXT } from './arguments.js';
-import { EtcdError, isEtcdError } from './errors.js';
+import { check, type KindsOf, NAME, required, secret, TEXT } from '../arguments.js';
+import { EtcdError, isEtcdError } from '../errors.js';
 
 /** Username and password. A password function is called for each authentication, so that the password can change. */
 export interface Credentials {

@@ -1,11 +1,11 @@
 import { rpc } from '@kontiki/proto';
 import type { Clock } from '@kontiki/std';
-import { toFailure } from './call-errors.js';
-import type { CallMetadata } from './call-metadata.js';
+import { toFailure } from '../call-errors.js';
+import type { CallMetadata } from '../call-metadata.js';
+import type { History } from '../history/history.js';
+import { PROBE } from '../history/history-probe.js';
+import { outcomeOf } from '../policy/retry.js';
 import type { EndpointPool, PooledEndpoint } from './endpoint-pool.js';
-import type { History } from './history.js';
-import { PROBE } from './history-probe.js';
-import { outcomeOf } from './policy/retry.js';
 
 const PROBE_TIMEOUT_MS = 2_000;
 /** Least time between the starts of two probes of an endpoint. */

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { TestEnvironment } from '../test/support/environment.js';
-import { type Client, createClient } from './client.js';
+import { TestEnvironment } from '../../test/support/environment.js';
+import { type Client, createClient } from '../client.js';
 
 let environment: TestEnvironment;
 let client: Client;

@@ -1,9 +1,9 @@
 import type { Clock } from '@kontiki/std';
-import { addAbortListener, removeAbortListener } from './abort-listeners.js';
-import { toFailure } from './call-errors.js';
+import { addAbortListener, removeAbortListener } from '../async/abort-listeners.js';
+import { toFailure } from '../call-errors.js';
+import type { MessageStream } from '../transport.js';
 import type { EndpointPool, PooledEndpoint } from './endpoint-pool.js';
 import type { HungEndpoints } from './hung-endpoints.js';
-import type { MessageStream } from './transport.js';
 
 /** The endpoint for one attempt of a call. */
 export interface Picked {

@@ -1,8 +1,8 @@
 import { BinaryReader, BinaryWriter } from '@kontiki/proto';
 import { RangeRequestTag } from '@kontiki/proto/tags';
-import { isEtcdError } from './errors.js';
+import { isEtcdError } from '../errors.js';
+import { headerOf } from '../wire/header.js';
 import type { Probe } from './history.js';
-import { headerOf } from './wire/header.js';
 
 export const PROBE = { path: '/etcdserverpb.KV/Range', isRepeatable: true } as const;
 

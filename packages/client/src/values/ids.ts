@@ -1,4 +1,4 @@
-import { invalid, isObject, type Kind } from './arguments.js';
+import { invalid, isObject, type Kind } from '../arguments.js';
 
 declare const KIND: unique symbol;
 

@@ -1,7 +1,7 @@
 import type { BinaryWriter } from '@kontiki/proto';
 import { concat, equals, prefixEnd } from '@kontiki/std';
-import { BYTES, check, invalid, isObject, type Kind, warnOfIgnored } from './arguments.js';
-import { EtcdError } from './errors.js';
+import { BYTES, check, invalid, isObject, type Kind, warnOfIgnored } from '../arguments.js';
+import { EtcdError } from '../errors.js';
 
 /** Strings are UTF-8 on the wire. */
 export type Key = string | Uint8Array;

@@ -1,6 +1,6 @@
 import type { Clock } from '@kontiki/std';
-import { EtcdError } from './errors.js';
-import type { Header } from './wire/header.js';
+import { EtcdError } from '../errors.js';
+import type { Header } from '../wire/header.js';
 
 /** What the client knew when it sent a request. A response is compared with this, not with later responses. */
 export interface Mark {

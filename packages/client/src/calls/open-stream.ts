@@ -1,5 +1,5 @@
-import type { EtcdError } from './errors.js';
-import type { MessageStream } from './transport.js';
+import type { EtcdError } from '../errors.js';
+import type { MessageStream } from '../transport.js';
 
 export interface StreamEnd {
   readonly error: EtcdError;

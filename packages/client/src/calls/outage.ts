@@ -1,8 +1,8 @@
+import { canceled, unlessAborted } from '../async/cancellation.js';
+import { isTransient } from '../error-table.js';
+import type { EtcdError, EtcdErrorCode } from '../errors.js';
+import { type Backoff, waitMs } from '../policy/retry.js';
 import type { CallExecutor } from './call-executor.js';
-import { canceled, unlessAborted } from './cancellation.js';
-import { isTransient } from './error-table.js';
-import type { EtcdError, EtcdErrorCode } from './errors.js';
-import { type Backoff, waitMs } from './policy/retry.js';
 
 /** Resolution of random numbers. */
 const RANDOM_STEPS = 1 << 16;

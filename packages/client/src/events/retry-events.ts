@@ -1,7 +1,7 @@
 import { warnOnce } from '@kontiki/std';
+import { needsOperator } from '../error-table.js';
+import type { EtcdError } from '../errors.js';
 import { callListener } from './call-listener.js';
-import { needsOperator } from './error-table.js';
-import type { EtcdError } from './errors.js';
 
 /** Reports the errors that no caller receives, because a recipe or a stream tries again. */
 export class RetryEvents {

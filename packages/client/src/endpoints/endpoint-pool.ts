@@ -1,6 +1,6 @@
-import { ConnectionEvents } from './connection-events.js';
-import { EndpointBalancer } from './policy/endpoint-balancer.js';
-import type { ConnectingTransport, Transport } from './transport.js';
+import { ConnectionEvents } from '../events/connection-events.js';
+import { EndpointBalancer } from '../policy/endpoint-balancer.js';
+import type { ConnectingTransport, Transport } from '../transport.js';
 
 /** A server and its transport. */
 export interface PooledEndpoint {

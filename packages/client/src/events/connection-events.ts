@@ -1,8 +1,8 @@
 import { errors } from '@kontiki/proto';
+import { classify } from '../error-table.js';
+import { EtcdError } from '../errors.js';
+import type { Failure } from '../policy/retry.js';
 import { callListener } from './call-listener.js';
-import { classify } from './error-table.js';
-import { EtcdError } from './errors.js';
-import type { Failure } from './policy/retry.js';
 
 /** An endpoint has begun or ceased to respond. */
 export interface ConnectionEvent {

@@ -1,6 +1,6 @@
+import { headerOf } from '../wire/header.js';
 import type { History, Mark, Probe } from './history.js';
 import { keyReadBy } from './history-probe.js';
-import { headerOf } from './wire/header.js';
 
 /** The properties of a method that tell what its response proves. */
 interface CheckedMethod {

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
-import { TestEnvironment } from '../test/support/environment.js';
+import { TestEnvironment } from '../../test/support/environment.js';
 
 let environment: TestEnvironment;
 beforeEach(() => {

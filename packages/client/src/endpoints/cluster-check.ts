@@ -1,7 +1,7 @@
 import { rpc } from '@kontiki/proto';
+import { EtcdError } from '../errors.js';
+import { headerOf } from '../wire/header.js';
 import type { EndpointPool } from './endpoint-pool.js';
-import { EtcdError } from './errors.js';
-import { headerOf } from './wire/header.js';
 
 /** Makes a call to one endpoint. */
 type Call = (method: typeof MEMBER_LIST, message: Uint8Array, timeout: number, endpoint: string) => Promise<Uint8Array>;
