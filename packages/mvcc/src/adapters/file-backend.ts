@@ -6,15 +6,15 @@
 import { crc32 } from 'node:zlib';
 import { checkOptions, type DirectoryLock, type FileSystem, noopLogger, toLatin1 } from '@kontiki/std';
 import { lockBackend } from '../files/backend-lock.js';
-import { newSegment, prepareFile, publishFile } from '../files/create-segment.js';
-import { type CanReplay, inspectForReplay } from '../files/earlier-state.js';
 import { checkSizes, FileBackend, type FileBackendOptions } from '../files/file-backend.js';
 import type { BackendLocation } from '../files/location.js';
-import { readContent, type StoredContent } from '../files/read-content.js';
-import { type HeldReadView, type ReadView, ViewedContent } from '../files/read-view.js';
-import { closeInspection, type Inspection, inspect, type Recovered, recover } from '../files/recovery.js';
-import { Tables } from '../files/tables.js';
-import { type FileProblem, type VerifiedBackend, verifyBackend } from '../files/verify.js';
+import { type HeldReadView, type ReadView, ViewedContent } from '../files/reading/read-view.js';
+import { type CanReplay, inspectForReplay } from '../files/recovery/earlier-state.js';
+import { readContent, type StoredContent } from '../files/recovery/read-content.js';
+import { closeInspection, type Inspection, inspect, type Recovered, recover } from '../files/recovery/recovery.js';
+import { type FileProblem, type VerifiedBackend, verifyBackend } from '../files/recovery/verify.js';
+import { newSegment, prepareFile, publishFile } from '../files/segments/create-segment.js';
+import { Tables } from '../files/tables/tables.js';
 
 export { estimateCopyBytes } from '../files/copy/copied-files.js';
 export { COPY_FORMAT, type CopiedPart, type CopyHash } from '../files/copy/format.js';

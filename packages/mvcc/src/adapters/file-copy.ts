@@ -4,7 +4,7 @@ import type { Clock, FileSystem } from '@kontiki/std';
 import type { CopiedPart, CopyHash } from '../files/copy/format.js';
 import { type CopyResult, findParts, receiveCopy } from '../files/copy/receive-copy.js';
 import { sendCopy } from '../files/copy/send-copy.js';
-import type { ReadView } from '../files/read-view.js';
+import type { ReadView } from '../files/reading/read-view.js';
 
 const checksum = (bytes: Uint8Array, before = 0): number => crc32(bytes, before);
 

@@ -1,8 +1,8 @@
 import { type AsyncClosable, type Clock, type Timer, toLatin1 } from '@kontiki/std';
 import type { Backend, Records, ScanOptions } from '../backend/backend.js';
 import { MvccError } from '../errors.js';
-import { PendingCommit } from '../files/pending-commit.js';
-import { Tables } from '../files/tables.js';
+import { PendingCommit } from '../files/commits/pending-commit.js';
+import { Tables } from '../files/tables/tables.js';
 import { damaged } from './level-checksums.js';
 import { portableClock } from './level-clock.js';
 import { LevelDiskLog } from './level-disk-log.js';

@@ -14,19 +14,19 @@ import type { Backend, Records, SaveIndexOptions, ScanOptions } from '../backend
 import { MvccError } from '../errors.js';
 import { guardMetric } from '../metrics.js';
 import { TimeSlicer } from '../time-slicer.js';
-import { NAME_BYTES_MAX } from './commit.js';
-import { type CommitOptions, CommitWriter } from './commit-writer.js';
-import type { CanReplay } from './earlier-state.js';
-import { FILE_HEADER_BYTES } from './file-header.js';
+import { type CommitOptions, CommitWriter } from './commits/commit-writer.js';
+import { PendingCommit } from './commits/pending-commit.js';
+import { SavedIndex } from './commits/saved-index.js';
 import { FileVersionLog } from './file-version-log.js';
-import type { Checksum } from './frame.js';
+import { NAME_BYTES_MAX } from './format/commit.js';
+import { FILE_HEADER_BYTES } from './format/file-header.js';
+import type { Checksum } from './format/frame.js';
+import { SegmentGarbageCollector } from './garbage-collection/segment-garbage-collector.js';
 import type { BackendLocation } from './location.js';
-import { PendingCommit } from './pending-commit.js';
-import { describeSegments, type HeldReadView, packRows } from './read-view.js';
-import type { Recovered } from './recovery.js';
-import { SavedIndex } from './saved-index.js';
-import { SegmentGarbageCollector } from './segment-garbage-collector.js';
-import type { Tables } from './tables.js';
+import { describeSegments, type HeldReadView, packRows } from './reading/read-view.js';
+import type { CanReplay } from './recovery/earlier-state.js';
+import type { Recovered } from './recovery/recovery.js';
+import type { Tables } from './tables/tables.js';
 
 export interface FileBackendOptions {
   readonly fileSystem: FileSystem;

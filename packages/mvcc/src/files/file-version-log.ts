@@ -1,18 +1,18 @@
 import { assert, copy } from '@kontiki/std';
 import type { HistoryScanOptions, LongVersion, VersionCursor, VersionLog } from '../backend/backend.js';
 import { MvccError } from '../errors.js';
-import type { DroppedVersions } from './dropped-versions.js';
-import type { Extent } from './extent.js';
-import { ExtentCache } from './extent-cache.js';
-import { versionLength } from './extent-layout.js';
-import type { Checksum } from './frame.js';
-import { SLAB_BYTES } from './hot-cache.js';
-import { longVersionsOf } from './long-versions.js';
-import { acquireSegments, HistoryScan, type SegmentSnapshot, scanBounds } from './scan.js';
-import type { Segment } from './segment.js';
-import { TailWriter } from './tail-writer.js';
-import { UncachedReader } from './uncached-reader.js';
-import { VersionFetcher } from './version-fetcher.js';
+import type { DroppedVersions } from './format/dropped-versions.js';
+import type { Extent } from './format/extent.js';
+import type { Checksum } from './format/frame.js';
+import { ExtentCache } from './reading/extent-cache.js';
+import { SLAB_BYTES } from './reading/hot-cache.js';
+import { longVersionsOf } from './reading/long-versions.js';
+import { UncachedReader } from './reading/uncached-reader.js';
+import { VersionFetcher } from './reading/version-fetcher.js';
+import { versionLength } from './segments/extent-layout.js';
+import { acquireSegments, HistoryScan, type SegmentSnapshot, scanBounds } from './segments/scan.js';
+import type { Segment } from './segments/segment.js';
+import { TailWriter } from './segments/tail-writer.js';
 
 /** The owner of the files. */
 export interface VersionLogHost {

@@ -1,5 +1,5 @@
 import type { FileSystem } from '@kontiki/std';
-import type { Checksum } from './frame.js';
+import type { Checksum } from './format/frame.js';
 
 /** Access to the files of one backend. */
 export interface BackendLocation {

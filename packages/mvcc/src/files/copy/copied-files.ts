@@ -3,17 +3,17 @@
  * that are only in memory, and a footer. A new last segment has the rows and the drops.
  */
 import type { TimeSlicer } from '../../time-slicer.js';
-import { initialFrames } from '../create-segment.js';
-import type { DroppedVersions } from '../dropped-versions.js';
-import { encodeFileHeader } from '../file-header.js';
-import { type Checksum, createFrame, SUCCESSOR } from '../frame.js';
-import type { ManifestEntry } from '../manifest.js';
-import { uint32At } from '../numbers.js';
-import type { ReadView } from '../read-view.js';
-import { DROPPED_CHUNK } from '../segment.js';
-import { decodeFooter, encodeFooter } from '../segment-footer.js';
-import { printSegmentName, type SegmentName } from '../segment-name.js';
-import { FileVersionCursor } from '../version-frames.js';
+import type { DroppedVersions } from '../format/dropped-versions.js';
+import { encodeFileHeader } from '../format/file-header.js';
+import { type Checksum, createFrame, SUCCESSOR } from '../format/frame.js';
+import type { ManifestEntry } from '../format/manifest.js';
+import { uint32At } from '../format/numbers.js';
+import { decodeFooter, encodeFooter } from '../format/segment-footer.js';
+import { printSegmentName, type SegmentName } from '../format/segment-name.js';
+import { FileVersionCursor } from '../format/version-frames.js';
+import type { ReadView } from '../reading/read-view.js';
+import { initialFrames } from '../segments/create-segment.js';
+import { DROPPED_CHUNK } from '../segments/segment.js';
 
 export interface CopiedFile {
   readonly name: string;

@@ -15,7 +15,7 @@ import {
 import type { BackendContent } from '../../backend/backend.js';
 import { rowsOf, tablesOf } from '../../backend/rows.js';
 import { openMemoryBackend } from '../../testing/memory-backend.js';
-import { createFrame } from '../frame.js';
+import { createFrame } from '../format/frame.js';
 import { encodeRecord, LIST } from './format.js';
 import { FrameChecker } from './frame-checker.js';
 

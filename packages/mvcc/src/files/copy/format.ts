@@ -8,7 +8,7 @@
  * The bodies of both frames are JSON. So every byte of the stream is covered by the checksum of a frame.
  */
 import type { FileSystem } from '@kontiki/std';
-import { createFrame } from '../frame.js';
+import { createFrame } from '../format/frame.js';
 import type { RunningChecksum } from './frame-checker.js';
 
 /** Must change with this stream, and whenever a release writes files that the one before cannot read. */

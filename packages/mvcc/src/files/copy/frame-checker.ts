@@ -1,5 +1,5 @@
-import { FRAME_HEADER_BYTES } from '../frame.js';
-import { uint32At } from '../numbers.js';
+import { FRAME_HEADER_BYTES } from '../format/frame.js';
+import { uint32At } from '../format/numbers.js';
 
 /** CRC-32 as zlib computes it. @param before  of the bytes before these; default 0 */
 export type RunningChecksum = (bytes: Uint8Array, before?: number) => number;

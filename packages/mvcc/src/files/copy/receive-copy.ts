@@ -1,7 +1,7 @@
 import { type File, messageOf } from '@kontiki/std';
-import { FRAME_HEADER_BYTES, frameAt } from '../frame.js';
-import { uint32At } from '../numbers.js';
-import { parseSegmentName } from '../segment-name.js';
+import { FRAME_HEADER_BYTES, frameAt } from '../format/frame.js';
+import { uint32At } from '../format/numbers.js';
+import { parseSegmentName } from '../format/segment-name.js';
 import {
   type CopiedPart,
   type CopyDependencies,

@@ -1,7 +1,7 @@
 import type { Clock, File } from '@kontiki/std';
 import { corruptFile } from '../../errors.js';
 import { TimeSlicer } from '../../time-slicer.js';
-import type { ReadView } from '../read-view.js';
+import type { ReadView } from '../reading/read-view.js';
 import { type CopiedFile, copiedFiles, copiedNames } from './copied-files.js';
 import {
   type CopiedPart,
