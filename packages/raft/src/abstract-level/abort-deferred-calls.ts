@@ -1,6 +1,6 @@
 import type { LevelStore } from '../level/store-layout.js';
 import type { DeferredWrites } from '../level/wait-warnings.js';
-import { onAbort } from '../node/on-abort.js';
+import { onAbort } from '../node/commands/on-abort.js';
 import type { CallOptions } from '../node/options.js';
 
 /** The position of the options among the arguments of each method. */

@@ -1,8 +1,8 @@
 import { Deferred } from '@kontiki/std';
 import type { Message } from '../message.js';
-import type { Leadership } from '../node/leadership.js';
+import { onAbort } from '../node/commands/on-abort.js';
+import type { Leadership } from '../node/leadership/leadership.js';
 import type { NodeInternals } from '../node/node-parts.js';
-import { onAbort } from '../node/on-abort.js';
 import type { RaftNode } from '../node/raft-node.js';
 import type { RaftStatus } from '../status.js';
 import { NO_NODE, type NodeId } from '../types.js';

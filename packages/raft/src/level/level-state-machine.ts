@@ -1,6 +1,6 @@
 import { EMPTY, equals, toLatin1 } from '@kontiki/std';
-import { BlockReader, block } from '../node/blocks.js';
-import { ByteReader, ByteWriter } from '../node/bytes.js';
+import { BlockReader, block } from '../node/encoding/blocks.js';
+import { ByteReader, ByteWriter } from '../node/encoding/bytes.js';
 import type {
   CommittedCommand,
   DiskStateMachine,

@@ -1,6 +1,6 @@
 import { type Clock, Deferred, type Timer } from '@kontiki/std';
 import { RaftError } from '../errors.js';
-import { onAbort } from '../node/on-abort.js';
+import { onAbort } from '../node/commands/on-abort.js';
 
 export const DEFAULT_TIMEOUT_MS = 10_000;
 

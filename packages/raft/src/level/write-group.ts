@@ -1,9 +1,9 @@
 import { Deferred } from '@kontiki/std';
 import { RaftError } from '../errors.js';
-import type { CommandId } from '../node/command-sessions.js';
+import type { CommandId } from '../node/commands/command-sessions.js';
+import { isRefusal } from '../node/commands/repeat-until-timeout.js';
 import type { NodeInternals } from '../node/node-parts.js';
-import { encodeCommand } from '../node/node-state-machine.js';
-import { isRefusal } from '../node/repeat-until-timeout.js';
+import { encodeCommand } from '../node/state-machine/node-state-machine.js';
 import type { Term } from '../types.js';
 import type { LimitedCall } from './limited-call.js';
 

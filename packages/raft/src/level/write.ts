@@ -1,5 +1,5 @@
 /* The commands of a replicated database, and their byte form. */
-import { ByteReader, ByteWriter } from '../node/bytes.js';
+import { ByteReader, ByteWriter } from '../node/encoding/bytes.js';
 
 /** A key with its value; undefined if the key is absent, or to be deleted. */
 export interface Pair {

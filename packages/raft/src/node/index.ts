@@ -4,10 +4,10 @@
  *
  * @packageDocumentation
  */
-export { FileLog, type FileLogOptions } from './file-log.js';
-export type { Leadership, LeadershipEvents } from './leadership.js';
-export type { ChangeOptions } from './member-changes.js';
-export type { NodeMember } from './member-links.js';
+
+export type { Leadership, LeadershipEvents } from './leadership/leadership.js';
+export type { ChangeOptions } from './membership/member-changes.js';
+export type { NodeMember } from './membership/member-links.js';
 export type { FollowerMetrics, NodeMetrics, Timing } from './metrics.js';
 export type {
   CallOptions,
@@ -33,12 +33,13 @@ export {
   SnapshotContent,
   type StateHistory,
 } from './replicated-state-machine.js';
-export type { TransportTls } from './sockets.js';
 export { startRaftNode } from './start-node.js';
+export { FileLog, type FileLogOptions } from './storage/file-log.js';
+export type { TransportTls } from './transport/sockets.js';
 export {
   type MessageReceiver,
   type PeerIntroduction,
   type SnapshotStreams,
   TcpTransport,
   type TcpTransportOptions,
-} from './tcp-transport.js';
+} from './transport/tcp-transport.js';

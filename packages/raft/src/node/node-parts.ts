@@ -2,16 +2,16 @@ import type { RaftDriver } from '../driver/driver.js';
 import type { RaftDriverOptions } from '../driver/options.js';
 import type { OverflowFiles } from '../driver/overflow-files.js';
 import type { NodeId } from '../types.js';
-import type { CommandWindow } from './command-window.js';
-import type { Founding } from './founding.js';
-import type { LeadershipTracker } from './leadership.js';
+import type { CommandWindow } from './commands/command-window.js';
+import type { PendingCommands } from './commands/pending-commands.js';
+import type { LeadershipTracker } from './leadership/leadership.js';
+import type { Founding } from './membership/founding.js';
 import type { Stopwatch } from './metrics.js';
-import type { NodeSnapshots } from './node-snapshots.js';
-import type { NodeStateMachine } from './node-state-machine.js';
-import type { NodeStorage } from './node-storage.js';
 import type { AnyNodeOptions, NodePorts, NodeTransport } from './options.js';
-import type { PendingCommands } from './pending-commands.js';
-import type { TcpTransportOptions } from './tcp-transport.js';
+import type { NodeSnapshots } from './state-machine/node-snapshots.js';
+import type { NodeStateMachine } from './state-machine/node-state-machine.js';
+import type { NodeStorage } from './storage/node-storage.js';
+import type { TcpTransportOptions } from './transport/tcp-transport.js';
 
 /** What the parts that exist before a node call in it. */
 export interface NodeHandlers extends Required<Pick<TcpTransportOptions, 'describe' | 'admit' | 'onRefused'>> {

@@ -4,8 +4,8 @@ import type { Scheduler } from '../driver/ports.js';
 import type { RaftOptions } from '../options.js';
 import type { NodeId } from '../types.js';
 import type { DiskStateMachine, ReplicatedStateMachine } from './replicated-state-machine.js';
-import type { TransportTls } from './sockets.js';
-import type { TcpTransport, TcpTransportOptions } from './tcp-transport.js';
+import type { TransportTls } from './transport/sockets.js';
+import type { TcpTransport, TcpTransportOptions } from './transport/tcp-transport.js';
 
 /** Settings of the driver, with its defaults. */
 export type NodeDriverOptions = Pick<

@@ -3,20 +3,20 @@ import { RaftDriver } from '../driver/driver.js';
 import { RaftError, type RaftErrorCode } from '../errors.js';
 import type { RaftStatus } from '../status.js';
 import type { LogIndex, NodeId } from '../types.js';
-import { Admission } from './admission.js';
 import { checkPath } from './check-options.js';
-import { Founding } from './founding.js';
-import { randomId } from './histories.js';
-import { type Leadership, type LeadershipEvents, LeadershipTracker } from './leadership.js';
-import { type ChangeOptions, MemberChanges } from './member-changes.js';
-import { MemberLinks, type NodeMember } from './member-links.js';
+import { type Attempt, repeatUntilTimeout } from './commands/repeat-until-timeout.js';
+import { type Leadership, type LeadershipEvents, LeadershipTracker } from './leadership/leadership.js';
+import { CHECKS_PER_ELECTION, StuckLeader } from './leadership/stuck-leader.js';
+import { Admission } from './membership/admission.js';
+import { Founding } from './membership/founding.js';
+import { type ChangeOptions, MemberChanges } from './membership/member-changes.js';
+import { MemberLinks, type NodeMember } from './membership/member-links.js';
 import { metricsOf, type NodeMetrics } from './metrics.js';
 import type { NodeHandlers, NodeInternals, NodeParts } from './node-parts.js';
-import { encodeCommand, proposalId } from './node-state-machine.js';
 import type { AnyNodeOptions, CallOptions } from './options.js';
-import { type Attempt, repeatUntilTimeout } from './repeat-until-timeout.js';
-import { writeSavedSnapshot } from './saved-snapshot.js';
-import { CHECKS_PER_ELECTION, StuckLeader } from './stuck-leader.js';
+import { encodeCommand, proposalId } from './state-machine/node-state-machine.js';
+import { randomId } from './storage/histories.js';
+import { writeSavedSnapshot } from './storage/saved-snapshot.js';
 
 /** A running member of a cluster. Each call may be made on any member, which forwards it to the leader. */
 export class RaftNode<Result> {

@@ -3,16 +3,16 @@ import { nodeFileSystem, systemClock, systemRandom } from '@kontiki/std/node';
 import { RaftError } from '../errors.js';
 import { invalid } from '../options.js';
 import type { LogIndex, NodeId } from '../types.js';
-import { withBlocks } from './blocks.js';
 import { checkNodeId, checkPath } from './check-options.js';
-import { FileLog } from './file-log.js';
-import { Identity } from './identity.js';
-import { NodeRecords } from './node-records.js';
-import { refusalIn } from './node-storage.js';
+import { withBlocks } from './encoding/blocks.js';
 import type { NodePorts } from './options.js';
-import { finishRecovery, firstTerm, stepsIn } from './recovered-log.js';
-import { readSavedSnapshot } from './saved-snapshot.js';
-import { SnapshotFiles } from './snapshot-files.js';
+import { FileLog } from './storage/file-log.js';
+import { Identity } from './storage/identity.js';
+import { NodeRecords } from './storage/node-records.js';
+import { refusalIn } from './storage/node-storage.js';
+import { finishRecovery, firstTerm, stepsIn } from './storage/recovered-log.js';
+import { readSavedSnapshot } from './storage/saved-snapshot.js';
+import { SnapshotFiles } from './storage/snapshot-files.js';
 
 export interface RecoverOptions {
   readonly id: NodeId;

@@ -7,19 +7,19 @@ import { RaftError } from '../errors.js';
 import { resolveOptions } from '../options.js';
 import type { NodeId } from '../types.js';
 import { checkNodeOptions } from './check-options.js';
-import { CommandWindow } from './command-window.js';
-import { DiskState } from './disk-state.js';
+import { CommandWindow } from './commands/command-window.js';
+import { PendingCommands } from './commands/pending-commands.js';
 import { Stopwatch } from './metrics.js';
 import type { NodeHandlers } from './node-parts.js';
-import { NodeSnapshots } from './node-snapshots.js';
-import { NodeStateMachine } from './node-state-machine.js';
-import { NodeStorage } from './node-storage.js';
 import type { AnyNodeOptions, DiskRaftNodeOptions, NodePorts, NodeTransport, RaftNodeOptions } from './options.js';
-import { PendingCommands } from './pending-commands.js';
 import { RaftNode } from './raft-node.js';
 import { isOnDisk } from './replicated-state-machine.js';
-import { parseAddress } from './sockets.js';
-import { TcpTransport } from './tcp-transport.js';
+import { DiskState } from './state-machine/disk-state.js';
+import { NodeSnapshots } from './state-machine/node-snapshots.js';
+import { NodeStateMachine } from './state-machine/node-state-machine.js';
+import { NodeStorage } from './storage/node-storage.js';
+import { parseAddress } from './transport/sockets.js';
+import { TcpTransport } from './transport/tcp-transport.js';
 
 const MIB = 1024 * 1024;
 /** A state on disk is often large, and saving a mark costs little: less of the log is in memory, and read at a start. */

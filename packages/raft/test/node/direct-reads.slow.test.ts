@@ -1,6 +1,6 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import { Admission } from '../../src/node/admission.js';
 import { TcpTransport } from '../../src/node/index.js';
+import { Admission } from '../../src/node/membership/admission.js';
 import { STEADY, TestCluster } from './test-cluster.js';
 
 let cluster: TestCluster;
