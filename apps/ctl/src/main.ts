@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 import { ProcessSignals } from '@kontiki/std/node';
-import { processHost } from './process-host.js';
+import { processHost } from './process/process-host.js';
 import { run } from './program.js';
 
 const signals = new ProcessSignals();

@@ -11,12 +11,12 @@ import { Flags } from './command-line/flag.js';
 import { helpText, usageText } from './command-line/help.js';
 import { parseArguments } from './command-line/parse.js';
 import { suggestions } from './command-line/suggest.js';
+import { commandTree } from './commands/all-commands.js';
 import { flagHint, separatorHint } from './commands/flag-hints.js';
-import { commandTree } from './commands/tree.js';
-import { Exit, ExitCode } from './exit.js';
-import { errorText, hintText, inPlainWords } from './explain.js';
-import { quote } from './go/quote.js';
-import type { Host } from './host.js';
+import { quote } from './formats/go/quote.js';
+import { Exit, ExitCode } from './process/exit.js';
+import type { Host } from './process/host.js';
+import { errorText, hintText, inPlainWords } from './session/explain.js';
 
 /**
  * Runs one command line.

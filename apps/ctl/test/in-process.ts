@@ -1,6 +1,6 @@
-import type { Host, Output } from '../src/host.js';
+import type { Host, Output } from '../src/process/host.js';
+import { toBytes, toText } from '../src/process/text.js';
 import { run } from '../src/program.js';
-import { toBytes, toText } from '../src/text.js';
 
 export interface RunOptions extends Partial<Pick<Host, 'name' | 'env' | 'execute' | 'onInterrupt' | 'now' | 'sleep'>> {
   /** Of the terminal. Default: the output goes to pipes. */

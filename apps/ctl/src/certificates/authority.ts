@@ -1,9 +1,9 @@
 import { createPrivateKey, generateKeyPairSync, type KeyObject, randomBytes, type X509Certificate } from 'node:crypto';
 import { type Purpose, privateKeyOf, readCertificates, readFields, readPemFile } from '@kontiki/daemon/tls';
+import { isExposed } from '../files/file-access.js';
 import { type Chain, endOf, isSelfSigned, pathOf, pemOf, timeText, titleOf } from './chain.js';
 import { DEFAULT_VALID_MS, UNTIL_CA_EXPIRES } from './default-lifetimes.js';
 import { ASK_ISSUER, diagnose, type Remedies } from './diagnose.js';
-import { isExposed } from './file-access.js';
 import { type Scope, type Signer, type Subject, signAgain, signAuthority, signLeaf } from './signing.js';
 
 export const AUTHORITY_VALID_MS: number = 3650 * 86_400_000;

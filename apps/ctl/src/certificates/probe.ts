@@ -2,8 +2,8 @@ import { isIP } from 'node:net';
 import { connect } from 'node:tls';
 import { presentedWith } from '@kontiki/daemon/tls';
 import { systemResolver } from '@kontiki/std/node';
+import { hostOf, portOf } from '../formats/member-address.js';
 import type { Chain } from './chain.js';
-import { hostOf, portOf } from './member-address.js';
 
 /** With an empty SETTINGS frame. */
 const HTTP2_PREFACE = 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\x04\0\0\0\0\0';

@@ -1,4 +1,4 @@
-import type { Host } from '../host.js';
+import type { Host } from '../process/host.js';
 import type { Flag, Flags } from './flag.js';
 
 /** One call of a command. */

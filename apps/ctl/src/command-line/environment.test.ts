@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { Log } from '../log.js';
+import { Log } from '../process/log.js';
 import { applyEnvironment } from './environment.js';
 import { Flags } from './flag.js';
 

@@ -1,6 +1,6 @@
 import { decodeSecret } from '@kontiki/daemon/flags';
-import { Exit, ExitCode } from '../exit.js';
-import type { Log } from '../log.js';
+import { Exit, ExitCode } from '../process/exit.js';
+import type { Log } from '../process/log.js';
 import type { Flag, Flags } from './flag.js';
 
 const PREFIX = 'ETCDCTL_';

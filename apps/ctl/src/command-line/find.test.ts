@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { commandTree } from '../commands/tree.js';
+import { commandTree } from '../commands/all-commands.js';
 import { pathOf } from './command.js';
 import { findCommand } from './find.js';
 

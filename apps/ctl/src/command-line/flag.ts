@@ -1,7 +1,7 @@
 import { parseLongDuration } from '@kontiki/daemon/flags';
 import { durationProblem, formatDuration } from '@kontiki/std';
-import { type Parsed, parseBool, parseInt64, parseUint64, toCount } from '../go/integer.js';
-import { quote } from '../go/quote.js';
+import { type Parsed, parseBool, parseInt64, parseUint64, toCount } from '../formats/go/integer.js';
+import { quote } from '../formats/go/quote.js';
 
 interface FlagOf<Type extends string, Value> {
   readonly name: string;

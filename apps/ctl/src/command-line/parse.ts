@@ -1,4 +1,4 @@
-import { quote } from '../go/quote.js';
+import { quote } from '../formats/go/quote.js';
 import type { Flag, Flags } from './flag.js';
 
 /** The arguments that are no flags, or what is wrong with one that is. */

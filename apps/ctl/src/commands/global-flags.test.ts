@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Command } from '../command-line/command.js';
+import { commandTree } from './all-commands.js';
 import { GLOBAL_FLAGS } from './global-flags.js';
-import { commandTree } from './tree.js';
 
 it('no flag of a command has the name of a global flag, which it would hide', () => {
   const global = new Set(GLOBAL_FLAGS.map(({ name }) => name));

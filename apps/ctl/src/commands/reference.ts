@@ -1,7 +1,7 @@
 import { type Command, nameOf } from '../command-line/command.js';
 import { type Flag, shownDefault } from '../command-line/flag.js';
+import { commandTree } from './all-commands.js';
 import { GLOBAL_FLAGS } from './global-flags.js';
-import { commandTree } from './tree.js';
 
 const COMMON = 'Common flags';
 /** Commands that another page explains in full. The reference links to it instead of repeating their `--help`. */

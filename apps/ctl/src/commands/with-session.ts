@@ -1,8 +1,8 @@
 import { type Invocation, inheritedFlags, nameOf } from '../command-line/command.js';
 import { applyEnvironment, variableOf } from '../command-line/environment.js';
-import { Exit, ExitCode } from '../exit.js';
-import { Log } from '../log.js';
 import { createPrinter, type Printer } from '../printers/printer.js';
+import { Exit, ExitCode } from '../process/exit.js';
+import { Log } from '../process/log.js';
 import { CallError, toCallError } from '../session/call-error.js';
 import { endpointsOf } from '../session/discovery.js';
 import { failedWith } from '../session/error-kinds.js';
@@ -38,7 +38,7 @@ async function checkFolderCertificate(certFile: string, endpoints: readonly stri
   if (!/(?:^|[/\\])admin[/\\]client\.crt$/.test(certFile)) return;
   if (endpoints.every((endpoint) => endpoint.startsWith('http://'))) return;
   // Other users do not wait for this module.
-  await (await import('../certificates/admin-expiry.js')).checkAdminFile(certFile);
+  await (await import('../cluster-folder/admin-expiry.js')).checkAdminFile(certFile);
 }
 
 /** {@link prepare} for a caller that prints no results. */

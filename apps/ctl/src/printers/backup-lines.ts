@@ -2,7 +2,7 @@ import { formatTime } from '../backup/format-time.js';
 import { describeBreak } from '../backup/histories.js';
 import { type BackupListing, itemsOf } from '../backup/listing.js';
 import { hasSeveralChains } from '../backup/restorable.js';
-import { humanBytes } from '../human-bytes.js';
+import { humanBytes } from '../formats/human-bytes.js';
 
 /** What can be restored, in order, with the full snapshots and the gaps. */
 export function backupLines(listing: BackupListing): readonly string[] {

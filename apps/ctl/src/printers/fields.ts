@@ -1,6 +1,6 @@
 import { auth, type kv, type rpc } from '@kontiki/proto';
-import { quote, quoteBytes } from '../go/quote.js';
-import type { Host } from '../host.js';
+import { quote, quoteBytes } from '../formats/go/quote.js';
+import type { Host } from '../process/host.js';
 import type { PrinterOptions, Renderers } from './results.js';
 import { leaseText } from './simple.js';
 

@@ -1,8 +1,8 @@
 import { type auth, kontiki, type kv, type rpc } from '@kontiki/proto';
 import { formatTime } from '../backup/format-time.js';
 import type { RevisionRange } from '../backup/restorable.js';
-import { type GoValue, omitEmpty, writeGoJson } from '../go/json.js';
-import type { Host } from '../host.js';
+import { type GoValue, omitEmpty, writeGoJson } from '../formats/go/json.js';
+import type { Host } from '../process/host.js';
 import { quotaObjects } from './quota-rows.js';
 import type { PrinterOptions, Renderers, Results } from './results.js';
 

@@ -1,5 +1,5 @@
-import { Exit, ExitCode } from '../exit.js';
-import type { Host } from '../host.js';
+import { Exit, ExitCode } from '../process/exit.js';
+import type { Host } from '../process/host.js';
 import type { PrinterOptions, Renderers, Results } from './results.js';
 
 export const FORMATS = ['fields', 'json', 'protobuf', 'simple', 'table'] as const;

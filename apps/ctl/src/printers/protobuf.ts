@@ -1,6 +1,6 @@
 import { type MessageFns, rpc } from '@kontiki/proto';
-import { Exit, ExitCode } from '../exit.js';
-import type { Host } from '../host.js';
+import { Exit, ExitCode } from '../process/exit.js';
+import type { Host } from '../process/host.js';
 import type { PrinterOptions, Renderers } from './results.js';
 
 /** The response as the server encodes it, and nothing else. */

@@ -1,7 +1,7 @@
 import type { kontiki, rpc } from '@kontiki/proto';
 import { formatTime } from '../backup/format-time.js';
 import { type BackupListing, itemsOf } from '../backup/listing.js';
-import { humanBytes } from '../human-bytes.js';
+import { humanBytes } from '../formats/human-bytes.js';
 import type { EndpointHealth, EndpointResponse, FileHash, SnapshotStatus } from './results.js';
 
 /** What is listed in columns: as a table, or with commas between. */

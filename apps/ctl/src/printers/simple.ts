@@ -1,7 +1,7 @@
 import { auth, type kv, type rpc } from '@kontiki/proto';
-import type { Host } from '../host.js';
-import { prefixEnd } from '../prefix-end.js';
-import { forCell, toText, writeStored } from '../text.js';
+import { prefixEnd } from '../formats/prefix-end.js';
+import type { Host } from '../process/host.js';
+import { forCell, toText, writeStored } from '../process/text.js';
 import { backupLines } from './backup-lines.js';
 import { quotaRows } from './quota-rows.js';
 import type { PrinterOptions, Renderers } from './results.js';

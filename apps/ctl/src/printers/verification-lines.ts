@@ -1,4 +1,4 @@
-import { humanBytes } from '../human-bytes.js';
+import { humanBytes } from '../formats/human-bytes.js';
 import type { Verification } from './results.js';
 
 /** The findings, each remedy once behind those that it is for; or one line that says that all is sound. */

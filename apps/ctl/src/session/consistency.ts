@@ -1,6 +1,6 @@
 import type { Flags } from '../command-line/flag.js';
-import { Exit, ExitCode } from '../exit.js';
-import { quote } from '../go/quote.js';
+import { quote } from '../formats/go/quote.js';
+import { Exit, ExitCode } from '../process/exit.js';
 
 /** Whether `--consistency` asks for what a member has by itself. @throws Exit for what is neither `l` nor `s` */
 export function isSerializable(flags: Flags): boolean {

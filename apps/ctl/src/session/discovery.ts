@@ -1,8 +1,8 @@
 import { lookUpSrv } from '@kontiki/std/node';
 import type { Flags } from '../command-line/flag.js';
-import { Exit, ExitCode } from '../exit.js';
-import { quote } from '../go/quote.js';
-import type { Output } from '../host.js';
+import { quote } from '../formats/go/quote.js';
+import { Exit, ExitCode } from '../process/exit.js';
+import type { Output } from '../process/host.js';
 
 /** The endpoints of `--endpoints`, or those in the SRV records of `--discovery-srv`. @throws Exit when the lookups fail */
 export async function endpointsOf(flags: Flags, stderr: Output): Promise<readonly string[]> {

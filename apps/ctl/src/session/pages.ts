@@ -1,5 +1,5 @@
 import { type DeepPartial, type kv, rpc } from '@kontiki/proto';
-import { prefixEnd } from '../prefix-end.js';
+import { prefixEnd } from '../formats/prefix-end.js';
 import type { CallOptions, Session } from './session.js';
 
 const PAGE_KEYS = 1000;

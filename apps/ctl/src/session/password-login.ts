@@ -1,5 +1,5 @@
 import { rpc } from '@kontiki/proto';
-import { Log } from '../log.js';
+import { Log } from '../process/log.js';
 import { failedWith } from './error-kinds.js';
 import { Session } from './session.js';
 import type { Settings } from './settings.js';

@@ -4,7 +4,7 @@ import { trustOnly } from '@kontiki/daemon/tls';
 import { readSmallFileSync } from '@kontiki/std/node';
 import type { Invocation } from '../command-line/command.js';
 import type { Flags } from '../command-line/flag.js';
-import { badArguments } from '../exit.js';
+import { badArguments } from '../process/exit.js';
 
 /** How to reach a cluster, and as whom. */
 export interface Settings {

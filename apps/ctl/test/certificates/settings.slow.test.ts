@@ -2,10 +2,10 @@ import { appendFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { readConfigFile } from '@kontiki/daemon/settings';
 import { beforeEach, expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { ClusterFolder } from '../../src/certificates/cluster-folder.js';
-import { configuration } from '../../src/certificates/folder-files.js';
-import { parseMember } from '../../src/certificates/member-address.js';
-import { configuredTexts, inheritSettings } from '../../src/certificates/shared-settings.js';
+import { ClusterFolder } from '../../src/cluster-folder/cluster-folder.js';
+import { configuration } from '../../src/cluster-folder/folder-files.js';
+import { configuredTexts, inheritSettings } from '../../src/cluster-folder/shared-settings.js';
+import { parseMember } from '../../src/formats/member-address.js';
 import { Workbench } from './workbench.js';
 
 const EMERGENCY = 'emergency-compaction-retention';

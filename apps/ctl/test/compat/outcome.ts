@@ -1,8 +1,8 @@
 import { spawn } from 'node:child_process';
 import { setTimeout as delay } from 'node:timers/promises';
-import type { Host, Output } from '../../src/host.js';
+import type { Host, Output } from '../../src/process/host.js';
+import { toBytes, toText } from '../../src/process/text.js';
 import { run } from '../../src/program.js';
-import { toBytes, toText } from '../../src/text.js';
 import type { CommandLine } from './command-lines.js';
 
 /** What a command line came to. */

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { ageDecryptor, generateKey } from '../../src/backup/storage/age.js';
-import { ClusterFolder } from '../../src/certificates/cluster-folder.js';
-import { settingOf } from '../../src/deploy/member-config.js';
-import { BACKUP_VARIABLES, configOf } from '../../src/deploy/model.js';
-import { readWanted } from '../../src/deploy/wanted.js';
+import { ClusterFolder } from '../../src/cluster-folder/cluster-folder.js';
+import { readWanted } from '../../src/deploy/folder/wanted.js';
+import { settingOf } from '../../src/deploy/plan/member-config.js';
+import { BACKUP_VARIABLES, configOf } from '../../src/deploy/plan/model.js';
 import { Workbench } from '../certificates/workbench.js';
 
 let bench: Workbench;

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { pemOf } from '../../src/certificates/chain.js';
-import { BACKUP_VARIABLES, hashOf, type PackageFacts } from '../../src/deploy/model.js';
-import type { Step } from '../../src/deploy/plan.js';
+import { BACKUP_VARIABLES, hashOf, type PackageFacts } from '../../src/deploy/plan/model.js';
+import type { Step } from '../../src/deploy/plan/plan.js';
 import { ca, configOf, otherCa, plan, type World, world } from './world.js';
 
 const NEWER: PackageFacts = {

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { RemoteShell, UnreachableError } from '../../src/deploy/ssh.js';
+import { RemoteShell, UnreachableError } from '../../src/deploy/remote/ssh.js';
 import { Workbench } from '../certificates/workbench.js';
 
 const canUnshare = spawnSync('unshare', ['--map-root-user', '--mount', 'true']).status === 0;

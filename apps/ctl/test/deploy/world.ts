@@ -1,7 +1,7 @@
 /** A folder, its machines and their cluster, in a form that tests can change. */
 import { Authority } from '../../src/certificates/authority.js';
 import { type Chain, pemOf } from '../../src/certificates/chain.js';
-import { describeStep } from '../../src/deploy/describe.js';
+import { describeStep } from '../../src/deploy/plan/describe.js';
 import {
   BACKUP_HOME,
   BACKUP_VARIABLES,
@@ -11,8 +11,8 @@ import {
   type Facts,
   hashOf,
   type Service,
-} from '../../src/deploy/model.js';
-import { planDeployment } from '../../src/deploy/plan.js';
+} from '../../src/deploy/plan/model.js';
+import { planDeployment } from '../../src/deploy/plan/plan.js';
 
 const createCa = async () => (await Authority.create({ renewal: '', warn() {} })).chain;
 export const ca: Chain = await createCa();

@@ -1,4 +1,4 @@
-import { prefixEnd } from '../../prefix-end.js';
+import { prefixEnd } from '../../formats/prefix-end.js';
 
 /** One key, or all keys with a prefix. */
 export interface KeySelector {

@@ -1,7 +1,7 @@
 import { SnapshotReader } from '@kontiki/datadir/offline';
 import { kv } from '@kontiki/proto';
 import { toLatin1 } from '@kontiki/std';
-import { humanBytes } from '../../human-bytes.js';
+import { humanBytes } from '../../formats/human-bytes.js';
 import { BackupError } from '../errors.js';
 import { isSelected, type KeySelector } from './key-selection.js';
 import type { RestorePoint } from './restore-point.js';

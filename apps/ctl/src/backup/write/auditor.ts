@@ -1,5 +1,5 @@
 import { type Clock, type Logger, pause } from '@kontiki/std';
-import { humanBytes } from '../../human-bytes.js';
+import { humanBytes } from '../../formats/human-bytes.js';
 import { type Catalog, type CatalogOptions, type IndexCache, readCatalogEnd } from '../catalog.js';
 import { pruneBackup } from '../prune.js';
 import { BackupReader, type ReaderOptions } from '../read/backup-reader.js';

@@ -8,7 +8,7 @@
  * without the last step.
  */
 import { pause } from '@kontiki/std';
-import { humanBytes } from '../../human-bytes.js';
+import { humanBytes } from '../../formats/human-bytes.js';
 import { type Catalog, readLastRecord } from '../catalog.js';
 import { BackupError, isBackupError } from '../errors.js';
 import { type FullSnapshot, type IndexRecord, lastPollOf } from '../format/index-record.js';

@@ -1,6 +1,6 @@
 import type { kv } from '@kontiki/proto';
 import type { Clock, Logger } from '@kontiki/std';
-import { humanBytes } from '../../human-bytes.js';
+import { humanBytes } from '../../formats/human-bytes.js';
 import { encodeChanges, encodePoll, type Findings, revisionAfter } from '../format/changes-file.js';
 import type { Breaks, IndexRecord } from '../format/index-record.js';
 import type { Poll } from '../format/poll.js';

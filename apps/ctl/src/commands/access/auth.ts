@@ -1,6 +1,6 @@
 import { rpc } from '@kontiki/proto';
 import type { Run } from '../../command-line/command.js';
-import { badArguments } from '../../exit.js';
+import { badArguments } from '../../process/exit.js';
 import type { CallError } from '../../session/call-error.js';
 import { failedWith } from '../../session/error-kinds.js';
 import { exitWith, withSession } from '../with-session.js';

@@ -1,6 +1,6 @@
 import { rpc } from '@kontiki/proto';
 import type { Invocation, Run } from '../../command-line/command.js';
-import { badArguments, Exit, ExitCode } from '../../exit.js';
+import { badArguments, Exit, ExitCode } from '../../process/exit.js';
 import { failedWith } from '../../session/error-kinds.js';
 import { canLogIn } from '../../session/password-login.js';
 import { exitWith, withSession } from '../with-session.js';

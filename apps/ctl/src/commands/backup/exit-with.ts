@@ -1,7 +1,7 @@
 import { OfflineError } from '@kontiki/datadir/offline';
 import { BackupError } from '../../backup/errors.js';
 import type { Run } from '../../command-line/command.js';
-import { Exit, ExitCode } from '../../exit.js';
+import { Exit, ExitCode } from '../../process/exit.js';
 import { CallError } from '../../session/call-error.js';
 
 /** Ends the program with the message of an error that a user can do something about. */

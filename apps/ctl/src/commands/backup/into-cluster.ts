@@ -15,11 +15,11 @@ import {
   type UndoPlan,
 } from '../../backup/undo.js';
 import type { Invocation } from '../../command-line/command.js';
-import { badArguments, Exit, ExitCode } from '../../exit.js';
-import { openProgress } from '../../progress.js';
+import { badArguments, Exit, ExitCode } from '../../process/exit.js';
+import { openProgress } from '../../process/progress.js';
+import { forCell, toText } from '../../process/text.js';
 import { listQuotas, withRateDelay } from '../../session/bulk-writes.js';
 import { failedWith } from '../../session/error-kinds.js';
-import { forCell, toText } from '../../text.js';
 import { withSession } from '../with-session.js';
 import { fetchPoint } from './fetch-point.js';
 import { selectorsOf } from './flag-values.js';

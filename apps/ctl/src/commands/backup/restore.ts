@@ -5,7 +5,7 @@ import { formatExactPoint, isRelativePoint } from '../../backup/read/point.js';
 import { defaultBump } from '../../backup/read/revision-bump.js';
 import type { Invocation, Run } from '../../command-line/command.js';
 import type { Flags } from '../../command-line/flag.js';
-import { badArguments } from '../../exit.js';
+import { badArguments } from '../../process/exit.js';
 import { newMemberFlags } from '../offline/definition.js';
 import { runOffline } from '../offline/run-offline.js';
 import { newMemberOptions } from '../offline/snapshot.js';

@@ -2,9 +2,9 @@ import { describeBreak, findBreaks } from '../../backup/histories.js';
 import { describeRanges, hasSeveralChains } from '../../backup/restorable.js';
 import { verifyBackup } from '../../backup/verify.js';
 import type { Run } from '../../command-line/command.js';
-import { Exit, ExitCode } from '../../exit.js';
 import { ageText } from '../../printers/age-text.js';
-import { openProgress } from '../../progress.js';
+import { Exit, ExitCode } from '../../process/exit.js';
+import { openProgress } from '../../process/progress.js';
 import { openBackup } from '../storage/open.js';
 import { withReasons } from './exit-with.js';
 

@@ -2,7 +2,7 @@ import { type Command, inheritedFlags, localFlags, nameOf } from '../../command-
 import { findCommand } from '../../command-line/find.js';
 import { type Flag, Flags } from '../../command-line/flag.js';
 import { parseArguments } from '../../command-line/parse.js';
-import type { Host } from '../../host.js';
+import type { Host } from '../../process/host.js';
 import { keyNames } from './keys.js';
 
 /** What the shell should do with the candidates: bits that cobra's scripts know too. */

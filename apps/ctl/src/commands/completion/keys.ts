@@ -1,9 +1,9 @@
 import { rpc } from '@kontiki/proto';
 import type { Invocation } from '../../command-line/command.js';
-import type { Host, Output } from '../../host.js';
-import { prefixEnd } from '../../prefix-end.js';
+import { prefixEnd } from '../../formats/prefix-end.js';
+import type { Host, Output } from '../../process/host.js';
+import { toBytes, toText } from '../../process/text.js';
 import { Session } from '../../session/session.js';
-import { toBytes, toText } from '../../text.js';
 import { readSettings } from '../with-session.js';
 
 /** For all requests together, unless `--command-timeout` is given. */

@@ -1,7 +1,7 @@
 import { rpc } from '@kontiki/proto';
 import type { Run } from '../../command-line/command.js';
-import { badArguments, Exit, ExitCode } from '../../exit.js';
-import { parseInt64, toCount } from '../../go/integer.js';
+import { parseInt64, toCount } from '../../formats/go/integer.js';
+import { badArguments, Exit, ExitCode } from '../../process/exit.js';
 import { exitWith, withSession } from '../with-session.js';
 
 export const compaction: Run = async (invocation) => {

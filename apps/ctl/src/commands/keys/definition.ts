@@ -48,7 +48,7 @@ export const keyCommands: readonly Command[] = [
     takesKey: true,
     summary: 'Deletes a key or the range [key, range_end)',
     group,
-    load: async () => (await import('./delete.js')).del,
+    load: async () => (await import('./del.js')).del,
   },
   {
     use: 'txn [options]',

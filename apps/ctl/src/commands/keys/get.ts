@@ -1,7 +1,7 @@
 import { type DeepPartial, rpc } from '@kontiki/proto';
 import type { Run } from '../../command-line/command.js';
 import type { Flags } from '../../command-line/flag.js';
-import { badArguments, Exit, ExitCode } from '../../exit.js';
+import { badArguments, Exit, ExitCode } from '../../process/exit.js';
 import { toCallError } from '../../session/call-error.js';
 import { isSerializable } from '../../session/consistency.js';
 import type { Session } from '../../session/session.js';

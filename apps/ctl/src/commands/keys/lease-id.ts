@@ -1,5 +1,5 @@
-import { badArguments } from '../../exit.js';
-import { parseInt64 } from '../../go/integer.js';
+import { parseInt64 } from '../../formats/go/integer.js';
+import { badArguments } from '../../process/exit.js';
 
 /** A lease as it is typed, in hexadecimal. @throws Exit */
 export function parseLeaseId(text: string): bigint {

@@ -1,4 +1,4 @@
-import { badArguments } from '../../exit.js';
+import { badArguments } from '../../process/exit.js';
 
 /** What is watched, and the command to run for each change. */
 export interface WatchArguments {

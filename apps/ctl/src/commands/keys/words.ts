@@ -1,5 +1,5 @@
-import { Exit, ExitCode } from '../../exit.js';
-import { unquote } from '../../go/quote.js';
+import { unquote } from '../../formats/go/quote.js';
+import { Exit, ExitCode } from '../../process/exit.js';
 
 /** A word, or text in quotes. */
 const WORD = /"(?:[^"\\]|\\[^\n])*"|'[^']*'|[^'"\s]\S*[^'"\s]?/g;

@@ -1,7 +1,7 @@
 import { defragment } from '@kontiki/datadir/offline';
 import { formatDuration } from '@kontiki/std';
 import type { Run } from '../../command-line/command.js';
-import { humanBytes } from '../../human-bytes.js';
+import { humanBytes } from '../../formats/human-bytes.js';
 import { memberOf, type OfflineOptions, runOffline } from './run-offline.js';
 
 export const defragDirectory: Run = async (invocation) => {

@@ -1,6 +1,6 @@
 import { migrate as migrateDirectory, type OfflineError } from '@kontiki/datadir/offline';
 import type { Run } from '../../command-line/command.js';
-import { badArguments, Exit } from '../../exit.js';
+import { badArguments, Exit } from '../../process/exit.js';
 import { memberOf, runOffline } from './run-offline.js';
 
 export const migrate: Run = async (invocation) => {

@@ -1,6 +1,6 @@
 import { rollBack } from '@kontiki/datadir/offline';
 import type { Run } from '../../command-line/command.js';
-import { Exit, ExitCode } from '../../exit.js';
+import { Exit, ExitCode } from '../../process/exit.js';
 import { memberOf, runOffline } from './run-offline.js';
 
 export const rollback: Run = async (invocation) => {

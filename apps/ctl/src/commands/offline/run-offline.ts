@@ -2,10 +2,10 @@ import { type CommandOptions, OfflineError } from '@kontiki/datadir/offline';
 import { type Invocation, inheritedFlags } from '../../command-line/command.js';
 import { applyEnvironment } from '../../command-line/environment.js';
 import type { Flags } from '../../command-line/flag.js';
-import { Exit, ExitCode } from '../../exit.js';
-import { Log } from '../../log.js';
 import { createPrinter, type Printer } from '../../printers/printer.js';
-import { openProgress } from '../../progress.js';
+import { Exit, ExitCode } from '../../process/exit.js';
+import { Log } from '../../process/log.js';
+import { openProgress } from '../../process/progress.js';
 
 const RETRY_MS = 100;
 

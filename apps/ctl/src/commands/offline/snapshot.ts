@@ -1,7 +1,7 @@
 import { type RestoreOptions, restoreSnapshot, snapshotStatus } from '@kontiki/datadir/offline';
 import type { Invocation, Run } from '../../command-line/command.js';
-import { badArguments, Exit, ExitCode } from '../../exit.js';
-import { hintText } from '../../explain.js';
+import { badArguments, Exit, ExitCode } from '../../process/exit.js';
+import { hintText } from '../../session/explain.js';
 import { fetchSnapshot } from '../storage/snapshot-object.js';
 import { type OfflineOptions, offlinePrinter, runOffline } from './run-offline.js';
 
@@ -55,7 +55,7 @@ export async function newMemberOptions(invocation: Invocation): Promise<Omit<Res
     initialAdvertisePeerUrls: flags.text('initial-advertise-peer-urls'),
   };
   if (!flags.isSet('cluster-dir')) return given;
-  const { prepareRestoredMember } = await import('../certificates/restored-member.js');
+  const { prepareRestoredMember } = await import('../../administration/restored-member.js');
   try {
     return { ...given, ...(await prepareRestoredMember(invocation)) };
   } catch (cause) {

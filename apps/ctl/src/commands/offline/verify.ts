@@ -1,6 +1,6 @@
 import { verifyDirectory } from '@kontiki/datadir/offline';
 import type { Run } from '../../command-line/command.js';
-import { Exit, ExitCode } from '../../exit.js';
+import { Exit, ExitCode } from '../../process/exit.js';
 import { offlinePrinter, runOffline, separateLogOf } from './run-offline.js';
 
 export const verify: Run = async (invocation) => {

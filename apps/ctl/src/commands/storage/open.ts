@@ -12,8 +12,8 @@ import type { Decryptor, Encryptor } from '../../backup/storage/encryption.js';
 import type { ScratchSpace } from '../../backup/storage/scratch.js';
 import type { Storage } from '../../backup/storage/storage.js';
 import type { Flags } from '../../command-line/flag.js';
-import { badArguments } from '../../exit.js';
-import { Log } from '../../log.js';
+import { badArguments } from '../../process/exit.js';
+import { Log } from '../../process/log.js';
 import { s3Flags } from './flags.js';
 
 /* What the flags of backups name. The libraries for S3 and age are loaded only when they are needed. */

@@ -9,8 +9,8 @@ import { Scratch } from '../../backup/storage/scratch.js';
 import { listAll, readUpTo, type Storage } from '../../backup/storage/storage.js';
 import type { Invocation } from '../../command-line/command.js';
 import type { Flags } from '../../command-line/flag.js';
-import { badArguments, Exit, ExitCode } from '../../exit.js';
-import { openProgress } from '../../progress.js';
+import { badArguments, Exit, ExitCode } from '../../process/exit.js';
+import { openProgress } from '../../process/progress.js';
 import { besideDataDirectory, isUrl, openDecryptor, openEncryptor, openStorage, scratchOf } from './open.js';
 
 const AGE_MAGIC = 'age-encryption.org/';

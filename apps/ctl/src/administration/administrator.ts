@@ -1,0 +1,128 @@
+import { type DeepPartial, type MethodDefinition, rpc } from '@kontiki/proto';
+import { checkAdminExpiry } from '../cluster-folder/admin-expiry.js';
+import { ADMIN, ClusterFolder } from '../cluster-folder/cluster-folder.js';
+import { type Invocation, inheritedFlags } from '../command-line/command.js';
+import { applyEnvironment } from '../command-line/environment.js';
+import type { MemberUrls } from '../formats/member-address.js';
+import { Log } from '../process/log.js';
+import { CallError } from '../session/call-error.js';
+import { failedWith } from '../session/error-kinds.js';
+import { Session } from '../session/session.js';
+import { limitsOf, readTls, type Settings } from '../session/settings.js';
+import { CONNECTION_FLAGS, refuseFlags } from './flag-values.js';
+
+const RETRY_MS = 500;
+const MAX_RETRIES = 30;
+/** The client's own warning would advise flags that do not apply here. */
+const SILENT = new Log({ write: () => {} });
+
+/** The folder of `--dir`. It names the cluster, so of the variables only the limits count. */
+export function folderPathOf({ flags, command, host }: Invocation): string {
+  refuseFlags(flags, CONNECTION_FLAGS, `this command reaches the members of --dir as its ${ADMIN}`);
+  applyEnvironment(flags, inheritedFlags(command), host.env, [], new Log(host.stderr));
+  return flags.text('dir');
+}
+
+/** For a command that changes it. */
+export function openFolder(invocation: Invocation): Promise<ClusterFolder> {
+  return ClusterFolder.openToChange(folderPathOf(invocation));
+}
+
+/** For members that run and have no leader. */
+export function leaderRemedy(addHost: string): string {
+  return `start a majority of the members, and open their peer ports. After a restore, check that its peer URLs began with https://. ${sourceAddressRemedy(addHost)}`;
+}
+
+/** Only the log of a peer has the address that it sees. */
+export function sourceAddressRemedy(addHost: string): string {
+  return (
+    'Peers admit a member only from an address of its ' +
+    `certificate: if a member's log has "rejected connection" with such an address, run \`${addHost}\` for the ` +
+    'member that has it, and copy its certificate'
+  );
+}
+
+/** A connection to the members of a folder, as root. */
+export class Administrator implements AsyncDisposable {
+  readonly settings: Settings;
+  readonly #session: Session;
+  readonly #invocation: Invocation;
+  readonly #folder: ClusterFolder;
+  readonly #timeoutMs: number;
+
+  private constructor(session: Session, invocation: Invocation, folder: ClusterFolder, timeoutMs: number) {
+    this.#timeoutMs = timeoutMs;
+    this.settings = session.settings;
+    this.#session = session;
+    this.#invocation = invocation;
+    this.#folder = folder;
+  }
+
+  /** @param route  another way to a member than its client URL */
+  static async connect(
+    invocation: Invocation,
+    folder: ClusterFolder,
+    route?: Pick<Settings, 'endpoints' | 'tls'> & { readonly timeoutMs: number },
+  ): Promise<Administrator> {
+    const { timeoutMs = invocation.flags.number('command-timeout'), ...target } = route ?? {};
+    await checkAdminExpiry(folder);
+    const { certFile, keyFile, caFile } = folder.holder(ADMIN, 'client');
+    const settings = {
+      ...limitsOf(invocation.flags),
+      endpoints: folder.state.members.map(({ clientUrl }) => clientUrl),
+      tls: readTls({ cert: certFile, key: keyFile, ca: caFile, isInsecure: false }),
+      credentials: undefined,
+      ...target,
+    };
+    return new Administrator(await Session.open(settings, SILENT), invocation, folder, timeoutMs);
+  }
+
+  /** @throws CallError if the cluster refuses; Error with the reason if no member answers */
+  async call<Request, Response>(
+    method: MethodDefinition<Request, Response>,
+    request: DeepPartial<Request>,
+    timeoutMs: number = this.#timeoutMs,
+  ): Promise<Response> {
+    for (let retries = 0; ; retries++) {
+      try {
+        return await this.#session.call(method, request, { timeoutMs });
+      } catch (cause) {
+        if (!(cause instanceof CallError)) throw cause;
+        if (cause.obstacle !== undefined) {
+          const addHost = this.#folder.command('cert renew NAME --add-host ADDRESS');
+          const remedy = `Run \`${this.#folder.command('cert check')}\`; ${leaderRemedy(addHost)}.`;
+          throw new Error(`the cluster has not answered: ${cause.obstacle}\n${remedy}`, { cause });
+        }
+        // A member that has not applied the latest change of authentication refuses the call as with a stale token.
+        if (!failedWith(cause, 'not-ready', 'stale-token') || retries === MAX_RETRIES) throw cause;
+        await this.#invocation.host.sleep(RETRY_MS);
+      }
+    }
+  }
+
+  /** As a majority knows them. */
+  async members(timeoutMs?: number): Promise<readonly rpc.Member[]> {
+    return (await this.call(rpc.ClusterDefinition.methods.memberList, { linearizable: true }, timeoutMs)).members;
+  }
+
+  /** The URLs of the present members. One that has not started is known only if it was added with the folder. */
+  async memberUrls(): Promise<readonly MemberUrls[]> {
+    return (await this.members()).flatMap(({ name, clientURLs: [clientUrl], peerURLs }) =>
+      clientUrl === undefined
+        ? this.#folder.state.members.filter(({ peerUrl }) => peerURLs.includes(peerUrl))
+        : [{ name, clientUrl, peerUrl: peerURLs[0]! }],
+    );
+  }
+
+  async isAuthEnabled(): Promise<boolean> {
+    return (await this.call(rpc.AuthDefinition.methods.authStatus, {})).enabled;
+  }
+
+  async users(): Promise<readonly string[]> {
+    return (await this.call(rpc.AuthDefinition.methods.userList, {})).users;
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.#session[Symbol.asyncDispose]();
+  }
+}

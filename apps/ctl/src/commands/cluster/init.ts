@@ -1,0 +1,98 @@
+import { randomBytes } from 'node:crypto';
+import { join } from 'node:path';
+import { CONNECTION_FLAGS, lifetimeOf, refuseFlags } from '../../administration/flag-values.js';
+import { nextAuthority } from '../../administration/open-authority.js';
+import { pemOf } from '../../certificates/chain.js';
+import {
+  ADMIN,
+  BACKUP,
+  BACKUP_KEY_FILE,
+  ClusterFolder,
+  checkNewName,
+  DEPLOY_FILE,
+  SETTINGS_FILE,
+  shellWord,
+  trustedPart,
+} from '../../cluster-folder/cluster-folder.js';
+import {
+  type Bootstrap,
+  clientFiles,
+  configuration,
+  memberFiles,
+  startCommand,
+} from '../../cluster-folder/folder-files.js';
+import { applicationLifetimeMs, recordLifetimes } from '../../cluster-folder/lifetimes.js';
+import { parseSettings } from '../../cluster-folder/settings-text.js';
+import { configure } from '../../cluster-folder/shared-settings.js';
+import type { Run } from '../../command-line/command.js';
+import type { Files } from '../../files/durable-files.js';
+import { checkMembers, parseMember } from '../../formats/member-address.js';
+import { initialFiles } from './init-backup.js';
+
+export const init: Run = async (invocation) => {
+  const { args, flags, host } = invocation;
+  refuseFlags(flags, CONNECTION_FLAGS, 'this command connects to nobody, and an existing CA is --ca-cert and --ca-key');
+  if (!flags.isSet('ca-cert')) refuseFlags(flags, ['ca-key'], 'it belongs to --ca-cert');
+  const members = args.map(parseMember);
+  for (const { name } of members) checkNewName(name);
+  checkMembers(members);
+  const validMs = lifetimeOf(flags);
+  const files = await initialFiles(flags);
+  const isForDeploy = DEPLOY_FILE in files;
+  if (isForDeploy && members.some(({ name }) => name.toLowerCase() === BACKUP)) {
+    throw new Error(`the name ${BACKUP} is that of the backup service: choose another`);
+  }
+  const isLongLived = !flags.isSet('valid-for') && !flags.isSet('ca-cert');
+  const folder = await ClusterFolder.create(flags.text('dir'), members, files, async (planned) => {
+    const authority = await nextAuthority(invocation);
+    const { chain, keyText } = authority;
+    const bootstrap: Bootstrap = { members, state: 'new', token: `cluster-${randomBytes(8).toString('hex')}` };
+    if (isLongLived) await planned.update({ longLived: [1] });
+    const options = {
+      authority,
+      trusted: trustedPart(chain, 'member'),
+      validMs: lifetimeOf(flags, applicationLifetimeMs(planned)),
+    };
+    await recordLifetimes(planned, authority, [
+      ...members.map(({ name }) => [name, options.validMs] as const),
+      [ADMIN, validMs],
+    ]);
+    const shared = parseSettings(files[SETTINGS_FILE]!);
+    const folders = new Map<string, Files>([[join('ca', '1'), { 'ca.crt': pemOf(chain), 'ca.key': keyText }]]);
+    for (const member of members) {
+      const config = configure(configuration(member, bootstrap), member.name, { shared });
+      folders.set(member.name, await memberFiles(member, { ...options, config }));
+    }
+    if (isForDeploy) {
+      const backup = await authority.issue({ CN: BACKUP }, { hosts: [], usages: ['client'] }, options.validMs);
+      await recordLifetimes(planned, authority, [[BACKUP, options.validMs]]);
+      folders.set(BACKUP, clientFiles(backup, chain, planned.environment(BACKUP)));
+    }
+    const root = await authority.issue({ CN: 'root' }, { hosts: [], usages: ['client'] }, validMs);
+    return folders.set(ADMIN, clientFiles(root, chain, planned.environment(ADMIN)));
+  });
+  if (members.length % 2 === 0) {
+    host.stderr.write(`Warning: ${members.length} members survive no more failures than ${members.length - 1}\n`);
+  }
+  const renewal = isLongLived
+    ? `Certificates of members and applications last ten years, like the CA. After a year, run: ${folder.command(`cert renew ${ADMIN}`)}
+   Safari rejects server certificates above 825 days. To open the console in it, create the folder with --valid-for 820d.`
+    : `Renew the certificates from a timer, or they all expire after ${flags.isSet('valid-for') ? flags.text('valid-for') : '365d'}: kontikictl cert auto-renew --help`;
+  if (isForDeploy) {
+    const key = `${folder.at(BACKUP_KEY_FILE)} decrypts the backups. After deploying, move it to a safe place.\n`;
+    return host.stdout.write(`1. Check ${folder.at(SETTINGS_FILE)} and ${folder.at(DEPLOY_FILE)}.
+2. Install and start everything: ${folder.command('cluster deploy --package kontiki_*.deb')}
+3. Work as root: . ${shellWord(folder.at(ADMIN, 'env'))}
+4. ${renewal}
+${BACKUP_KEY_FILE in files ? key : ''}Keep ${folder.path} secret and backed up: it has the key of the CA.
+`);
+  }
+  const starts = members.map(({ name, hosts }) => `   ${folder.at(name)} to ${hosts[0]}: ${startCommand(name)}\n`);
+  host.stdout.write(`1. Copy each member's folder to its machine, and start the member beside the folder:
+${starts.join('')}2. Enable authentication: ${folder.command('cluster enable-auth')}
+3. Work as root: . ${shellWord(folder.at(ADMIN, 'env'))}
+4. ${renewal}
+Emergency compaction is on: old history is dropped before it fills the database. See ${folder.at(SETTINGS_FILE)}.
+Keep ${folder.path} secret and backed up: it has the key of the CA.
+`);
+};

@@ -1,0 +1,12 @@
+import { Administrator, openFolder } from '../../administration/administrator.js';
+import type { Run } from '../../command-line/command.js';
+
+export const sync: Run = async (invocation) => {
+  await using folder = await openFolder(invocation);
+  await using admin = await Administrator.connect(invocation, folder);
+  const members = await admin.memberUrls();
+  await folder.setMembers(members);
+  invocation.host.stdout.write(
+    `Each env and config.yml in the folder now has the members ${members.map(({ name }) => name).join(', ')}.\n`,
+  );
+};

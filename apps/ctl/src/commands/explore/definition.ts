@@ -1,0 +1,101 @@
+import type { Command } from '../../command-line/command.js';
+import type { Flag } from '../../command-line/flag.js';
+import { backupCommand } from '../backup/definition.js';
+import { certCommand, clusterCommand } from '../cert/definition.js';
+import { deployCommand } from '../cluster/definition.js';
+import { GROUPS } from '../groups.js';
+import { kvCommand } from '../kv/definition.js';
+import { quotaCommand } from '../quota/definition.js';
+
+/* What etcd's tools do not have. */
+
+const group = GROUPS.additions;
+const REV: Flag = { name: 'rev', type: 'int', usage: 'read the keys at this revision' };
+const DU_ORDERS = ['size', 'keys', 'writes', 'name'];
+const DU_DESCRIPTION = `
+Prints the folders and keys directly under a prefix, largest first. SIZE is the size of the current keys. HISTORY is the
+size of old versions and deleted keys, which a compaction frees. The rates cover the last five minutes, or less if the
+member has recently started or compacted.
+
+Counts are exact. A size with ~ is estimated from a sample; a longer prefix gives a more precise one.
+
+A second table shows the quotas that apply to these keys, if there are any.
+`;
+const DOCTOR_DESCRIPTION = `
+Asks the endpoints and all members that they list, and prints what is wrong, most urgent first, with the evidence and
+the remedy. It changes nothing, works with etcd and without a quorum, and says what it could not check. Name all
+members in --endpoints, so that it can find those that have formed a separate cluster.
+
+The exit code is 1 if something needs action. --command-timeout limits the whole run, and defaults to 6s here.
+`;
+
+export const additionalCommands: readonly Command[] = [
+  backupCommand,
+  kvCommand,
+  { ...clusterCommand, commands: [...clusterCommand.commands!, deployCommand] },
+  certCommand,
+  quotaCommand,
+  {
+    use: 'doctor',
+    summary: 'Finds what is wrong with a cluster, and says how to fix it',
+    description: DOCTOR_DESCRIPTION,
+    group,
+    isAddition: true,
+    check: (args) => (args.length === 0 ? undefined : 'doctor takes no arguments: name the members with --endpoints'),
+    load: async () => (await import('./doctor.js')).doctor,
+  },
+  {
+    use: 'tree [prefix]',
+    takesKey: true,
+    summary: 'Prints keys as a tree, split at slashes, with counts',
+    group,
+    isAddition: true,
+    flags: [{ name: 'depth', type: 'int', usage: 'levels to show (0: all)' }, REV],
+    endsWithOutput: true,
+    load: async () => (await import('./tree.js')).tree,
+  },
+  {
+    use: 'du [prefix]',
+    takesKey: true,
+    summary: 'Prints what fills the database: size, history and writes by folder',
+    description: DU_DESCRIPTION,
+    group,
+    isAddition: true,
+    flags: [
+      { name: 'separator', type: 'string', initial: '/', usage: 'separator between folder names' },
+      { name: 'sort', type: 'string', initial: 'size', choices: DU_ORDERS, usage: `order: ${DU_ORDERS.join(', ')}` },
+      { name: 'from', type: 'string', takesKey: true, usage: 'start at this key' },
+    ],
+    load: async () => (await import('./du.js')).du,
+  },
+  {
+    use: 'edit <key>',
+    takesKey: true,
+    summary: 'Edits a value in $EDITOR, and saves it unless another client changed the key',
+    group,
+    isAddition: true,
+    load: async () => (await import('../keys/edit.js')).edit,
+  },
+  {
+    use: 'diff <revision> [revision]',
+    summary: 'Prints the changes between two revisions (default: up to the latest)',
+    group,
+    isAddition: true,
+    flags: [{ name: 'prefix', type: 'string', takesKey: true, usage: 'only keys with this prefix' }],
+    endsWithOutput: true,
+    load: async () => (await import('./diff.js')).diff,
+  },
+  {
+    use: 'top',
+    summary: 'Shows live request rates, latencies and sizes of members',
+    group,
+    isAddition: true,
+    flags: [
+      { name: 'cluster', type: 'bool', usage: 'use all members of the cluster, not only --endpoints' },
+      { name: 'interval', type: 'duration', initial: 2_000, usage: 'time between updates' },
+      { name: 'count', type: 'int', usage: 'number of updates (0: until interrupted)' },
+    ],
+    endsWithOutput: true,
+    load: async () => (await import('./top.js')).top,
+  },
+];

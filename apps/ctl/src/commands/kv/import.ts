@@ -1,0 +1,109 @@
+import { stat } from 'node:fs/promises';
+import { fromLatin1, toLatin1 } from '@kontiki/std';
+import { readSmallFile } from '@kontiki/std/node';
+import {
+  type ActionOptions,
+  type Change,
+  type ComparedPlan,
+  checkFileSize,
+  FILE_FORMATS,
+  MAX_FILE_BYTES,
+  messageText,
+  planImport,
+  readImportFile,
+  TransferError,
+} from '@kontiki/transfer';
+import type { Run } from '../../command-line/command.js';
+import { markedLines } from '../../printers/marked-lines.js';
+import { badArguments, Exit, ExitCode } from '../../process/exit.js';
+import type { Host } from '../../process/host.js';
+import { interruption } from '../../process/interruption.js';
+import { StatusLine } from '../../process/status-line.js';
+import { toBytes, toText } from '../../process/text.js';
+import { CallError } from '../../session/call-error.js';
+import { systemMessage } from '../../session/settings.js';
+import { withSession } from '../with-session.js';
+import { storeOf } from './session-store.js';
+import { onConflictOf, printReport, writePlan } from './write-plan.js';
+
+export const importCommand: Run = async (invocation) => {
+  const { args, flags, host } = invocation;
+  const [name, ...more] = args;
+  if (name === undefined || more.length > 0) throw badArguments('kv import takes one file, or - for standard input');
+  const format = FILE_FORMATS.find((each) => each === flags.text('format'));
+  if (flags.isSet('format') && format === undefined)
+    throw badArguments(`--format is one of ${FILE_FORMATS.join(', ')}`);
+  const onConflict = onConflictOf(flags);
+  const status = new StatusLine(host);
+  const onProgress: ActionOptions['onProgress'] = (step, done, total) =>
+    status.show(`${step}: ${done} of ${total} keys`);
+  const refuse = (error: unknown): never => {
+    status.close();
+    throw refusalOf(error, name);
+  };
+  const prefix = toLatin1(toBytes(flags.text('prefix')));
+  const stripPrefix = toLatin1(toBytes(flags.text('strip-prefix')));
+  const [skipsExisting, skipsLeased] = [flags.isOn('skip-existing'), flags.isOn('skip-leased')];
+  const file = await contentOf(name, host)
+    .then((bytes) => readImportFile(bytes, { name, format, profile: flags.text('profile'), prefix, stripPrefix }))
+    .catch(refuse);
+  const entries = file.entries.filter(({ isLeased }) => !(skipsLeased && isLeased));
+  const notes = file.notes.filter(({ id }) => !(skipsLeased && id === 'transfer.note.lease'));
+  const leased = file.entries.length - entries.length;
+  if (leased > 0) host.stderr.write(`Keys that had a lease are left out: ${leased}\n`);
+  for (const { id, ...values } of notes) host.stderr.write(`${messageText(id, values)}\n`);
+
+  await withSession(invocation, async (connected) => {
+    const store = storeOf(connected, flags);
+    const plan = await planImport(store, entries, { onProgress, skipsExisting }).catch(refuse);
+    status.close();
+    const { counts } = plan;
+    if (flags.isOn('dry-run')) await printChanges(plan, host, skipsExisting);
+    const changed = skipsExisting ? 'different and skipped' : 'changed';
+    host.stdout.write(`${counts.new} new, ${counts.changed} ${changed}, ${counts.equal} equal\n`);
+    if (flags.isOn('dry-run')) return host.stdout.write('Nothing was written: this is a dry run\n');
+    if (plan.count === 0) return;
+    await host.stdout.flushed();
+    const { signal, stop } = interruption(host);
+    const report = await writePlan(store, plan, onConflict, { signal, onProgress });
+    stop();
+    status.close();
+    printReport(report, host);
+  });
+};
+
+async function contentOf(path: string, { stdin }: Host): Promise<Uint8Array> {
+  if (path === '-') return stdin.readAll(MAX_FILE_BYTES);
+  try {
+    checkFileSize((await stat(path)).size);
+    return await readSmallFile(path, MAX_FILE_BYTES);
+  } catch (error) {
+    throw error instanceof TransferError ? error : new Exit(ExitCode.Error, systemMessage('open', path, error));
+  }
+}
+
+function refusalOf(error: unknown, file: string): unknown {
+  if (!(error instanceof TransferError || error instanceof CallError)) return error;
+  const source = error instanceof CallError ? '' : `${file === '-' ? 'standard input' : file}: `;
+  const message = error.message.replace(/choose the (format|profile)(?: of the file$)?/, 'add --$1');
+  return new Exit(ExitCode.Error, `${source}${message}\nNothing was written`, { cause: error });
+}
+
+const SIGNS = { new: '+', changed: '~', equal: '=', deleted: '-' } as const;
+
+/** As `diff` prints changes. */
+async function printChanges({ changes }: ComparedPlan, { stdout }: Host, skipsExisting: boolean): Promise<void> {
+  const textOf = (bytes: string): string => toText(fromLatin1(bytes));
+  const oldLines = ({ before }: Change): string => {
+    if (before === undefined) return '';
+    const rest = before.length - before.start.length;
+    return `${markedLines('-', textOf(before.start))}${rest > 0 ? `  … ${rest} more bytes\n` : ''}`;
+  };
+  for (const [i, change] of changes.entries()) {
+    if (skipsExisting && change.kind === 'equal') continue;
+    const sign = skipsExisting && change.kind === 'changed' ? '!' : SIGNS[change.kind];
+    const lines = markedLines(change.kind === 'equal' ? '=' : '+', textOf(change.value ?? ''));
+    stdout.write(`${sign} ${textOf(change.key)}\n${oldLines(change)}${lines}`);
+    if (i % 1000 === 0) await stdout.flushed();
+  }
+}

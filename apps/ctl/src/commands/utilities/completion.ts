@@ -1,6 +1,0 @@
-import type { Run } from '../../command-line/command.js';
-import { completionScript } from '../completion/scripts.js';
-
-export const completion: Run = async ({ args, command, host }) => {
-  host.stdout.write(completionScript(args[0]!, command.parents[0]!.use));
-};

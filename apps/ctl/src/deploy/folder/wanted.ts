@@ -1,0 +1,152 @@
+/*
+ * Reads from the cluster folder what each machine should have.
+ */
+import { randomBytes } from 'node:crypto';
+import { existsSync } from 'node:fs';
+import { readdir, readFile, stat } from 'node:fs/promises';
+import { join, posix, resolve, sep } from 'node:path';
+import { decodeText } from '@kontiki/daemon/flags';
+import { commonNameOf, readCertificates } from '@kontiki/daemon/tls';
+import {
+  BACKUP,
+  type ClusterFolder,
+  DEPLOY_FILE,
+  DEPLOYMENTS_FILE,
+  type Holder,
+} from '../../cluster-folder/cluster-folder.js';
+import { configuredTexts } from '../../cluster-folder/shared-settings.js';
+import { replaceFile } from '../../files/durable-files.js';
+import { readEditedFile } from '../../files/edited-file.js';
+import { hostOf } from '../../formats/member-address.js';
+import { settingOf } from '../plan/member-config.js';
+import { BACKUP_HOME, BACKUP_VARIABLES, MEMBER_HOME, type Service, type Wanted } from '../plan/model.js';
+import {
+  type BackupCommand,
+  type BackupSettings,
+  backupCommand,
+  isBucket,
+  parseDeploySettings,
+  parseVariables,
+  variablesText,
+} from './deploy-settings.js';
+
+/** Hidden files, editors' copies, and the instructions. */
+const NOT_COPIED = /(?:^|\/)\.|~$|\.bak$|^README\.txt$/;
+const MAX_FILE_BYTES = 16 * 2 ** 20;
+
+export interface FolderContents extends Wanted {
+  readonly backup?: (BackupSettings & { readonly command: BackupCommand }) | undefined;
+  /** About the settings. */
+  readonly notes: readonly string[];
+}
+
+/**
+ * @param check  verifies a holder's files, and returns the hash of those that `cert auto-renew` has copied last
+ * @throws Error
+ */
+export async function readWanted(
+  folder: ClusterFolder,
+  check: (holder: Holder) => Promise<string | undefined>,
+): Promise<FolderContents> {
+  const { members } = folder.state;
+  const managed = members.filter(({ name }) => existsSync(folder.at(name)));
+  const { texts, notes } = await configuredTexts(
+    folder,
+    managed.map(({ name }) => name),
+  );
+  const services: Service[] = [];
+  for (const { name, clientUrl } of managed) {
+    const [machine, directory, source] = [hostOf(clientUrl), `${MEMBER_HOME}/${name}`, folder.at(name)];
+    const twin = services.find((each) => each.machine === machine);
+    if (twin !== undefined) {
+      throw new Error(
+        `${twin.name} and ${name} are both on ${machine}, but a machine runs one member: start them as their README.txt says`,
+      );
+    }
+    const config = texts.get(name)!;
+    const files = await readFiles(source, directory, (file) => !NOT_COPIED.test(file));
+    const dataDirectory = posix.resolve(MEMBER_HOME, settingOf(config, 'data-dir') || `${name}.etcd`);
+    services.push({
+      ...{ role: 'member', name, machine, directory, source, dataDirectory },
+      files: files.set(`${directory}/config.yml`, Buffer.from(config)),
+      storedConfig: await readEditedFile(join(source, 'config.yml')),
+      renewedHash: await check(folder.holder(name, 'member')),
+      walDirectory: posix.resolve(MEMBER_HOME, settingOf(config, 'wal-dir') || `${dataDirectory}/member/wal`),
+    });
+  }
+  const common = {
+    ...{ members, services, notes },
+    authorities: [...(await folder.authorities()).values()].map(([ca]) => ca!),
+    deployments: await readDeployments(folder),
+    command: (words: string) => folder.command(words),
+  };
+  const settings = existsSync(folder.at(DEPLOY_FILE))
+    ? await readWith(folder.at(DEPLOY_FILE), parseDeploySettings)
+    : undefined;
+  if (settings === undefined) return common;
+  if (members.some(({ name }) => name === BACKUP))
+    throw new Error(`a member is named backup: delete ${folder.at(DEPLOY_FILE)}`);
+  const storage =
+    settings.variables === '' ? {} : await readWith(resolve(folder.path, settings.variables), parseVariables);
+  const command = backupCommand(
+    settings,
+    members.map(({ clientUrl }) => clientUrl),
+    storage,
+  );
+  const client = folder.holder(settings.client, 'client');
+  const [certificate] = existsSync(client.certFile) ? await readCertificates(client.certFile) : [];
+  const source = folder.at(client.name);
+  const files = certificate
+    ? await readFiles(source, BACKUP_HOME, (file) => /^(?:ca\.crt|client\.(?:crt|key))$/.test(file))
+    : new Map();
+  const host = settings.machine.replace(/^.*@|[[\]]/g, '');
+  services.push({
+    ...{ role: 'backup', name: BACKUP, directory: BACKUP_HOME, source },
+    machine: services.find(({ name, machine }) => name === host || machine === host)?.machine ?? settings.machine,
+    files: files.set(BACKUP_VARIABLES, Buffer.from(variablesText(command))),
+    renewedHash: certificate && (await check(client)),
+    dataDirectory: isBucket(settings.to) ? undefined : settings.to,
+  });
+  return { ...common, backup: { ...settings, command }, backupUser: certificate && commonNameOf(certificate) };
+}
+
+export function createDeploymentId(): string {
+  return `${new Date().toISOString().slice(0, 19)}Z-${randomBytes(4).toString('hex')}`;
+}
+
+/** Makes the folder know these deployments. */
+export async function addDeployments(folder: ClusterFolder, ids: readonly string[]): Promise<void> {
+  const known = await readDeployments(folder);
+  const all = [...new Set([...known, ...ids])];
+  if (all.length > known.length) await replaceFile(folder.at(DEPLOYMENTS_FILE), `${all.join('\n')}\n`);
+}
+
+async function readDeployments(folder: ClusterFolder): Promise<readonly string[]> {
+  const file = folder.at(DEPLOYMENTS_FILE);
+  return existsSync(file) ? readWith(file, (text) => [...new Set(text.match(/\S+/g))]) : [];
+}
+
+/** @returns the contents by their paths below `directory` */
+async function readFiles(
+  source: string,
+  directory: string,
+  isWanted: (file: string) => boolean,
+): Promise<Map<string, Buffer>> {
+  const files = new Map<string, Buffer>();
+  for (const name of (await readdir(source, { recursive: true })).sort()) {
+    const [path, file] = [join(source, name), name.replaceAll(sep, '/')];
+    const status = isWanted(file) ? await stat(path) : undefined;
+    if (!status?.isFile()) continue;
+    if (status.size > MAX_FILE_BYTES) throw new Error(`${path} is too large for a setting or a key: move it away`);
+    files.set(`${directory}/${file}`, await readFile(path));
+  }
+  return files;
+}
+
+async function readWith<T>(file: string, parse: (text: string) => T): Promise<T> {
+  try {
+    return parse(decodeText(await readFile(file)));
+  } catch (cause) {
+    throw new Error(`${file} cannot be used: ${(cause as Error).message}`, { cause });
+  }
+}

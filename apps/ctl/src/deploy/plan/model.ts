@@ -1,0 +1,152 @@
+/*
+ * What `cluster deploy` wants on each machine, and what it has found there.
+ */
+import { createHash } from 'node:crypto';
+import type { Chain } from '../../certificates/chain.js';
+import type { MemberUrls } from '../../formats/member-address.js';
+
+export const MEMBER_HOME = '/var/lib/kontiki';
+export const BACKUP_HOME = '/etc/kontiki/backup';
+export const BACKUP_VARIABLES = '/etc/default/kontiki-backup';
+export const UNITS = { member: 'kontikid', backup: 'kontiki-backup' } as const;
+
+/** A member or the backup, as the folder describes it. */
+export interface Service {
+  readonly role: keyof typeof UNITS;
+  readonly name: string;
+  /** The destination for `ssh`. */
+  readonly machine: string;
+  /** Where its certificates are on the machine, and in the folder. */
+  readonly directory: string;
+  readonly source: string;
+  /** Contents by their paths on the machine. */
+  readonly files: ReadonlyMap<string, Buffer>;
+  /** The folder's config.yml, before settings.yml is written into it. */
+  readonly storedConfig?: string;
+  /** The hash of ca.crt and the certificate together, as `cert auto-renew` has copied them last. */
+  readonly renewedHash?: string | undefined;
+  /** A member's data directory, or a backup's directory. */
+  readonly dataDirectory?: string | undefined;
+  readonly walDirectory?: string;
+}
+
+export interface Wanted {
+  /** All members of the folder, including those that have no subfolder and so no service. */
+  readonly members: readonly MemberUrls[];
+  readonly services: readonly Service[];
+  /** The user of the backup's certificate. Absent if there is no backup, or the folder lacks that certificate. */
+  readonly backupUser?: string | undefined;
+  /** Every CA that the folder has had. */
+  readonly authorities: Chain;
+  /** The ids of the deployments that the folder knows. */
+  readonly deployments: readonly string[];
+  /** A command line about the folder. */
+  command(words: string): string;
+}
+
+/** What a machine remembers about one service. It is not on the data disk, so it outlasts the loss of that disk. */
+export interface DeployRecord {
+  readonly deployment: string;
+  /** `copied`: nothing has been started. `founding`: the cluster may be running, and has no authentication yet. */
+  readonly stage: 'copied' | 'founding' | 'founded';
+  /** The hashes that each file may have: two while it is being replaced. */
+  readonly files: Readonly<Record<string, readonly string[]>>;
+  /** Where the backup was last started. */
+  readonly destination?: string;
+  /** Present until the service is known to work with its files and programs. */
+  readonly pending?: Pending | undefined;
+}
+
+export interface Pending {
+  /** The process that has the old settings. Once another one runs, no restart is needed. Default: any. */
+  readonly invocation?: string;
+  /** The config.yml to put back if the restart fails. */
+  readonly previousConfig?: string | undefined;
+  /** The backup has never run here, so nobody can have stopped it. */
+  readonly isFirstStart?: boolean;
+}
+
+export interface UnitState {
+  /** `crashed`: its process has exited, and systemd is about to start another one. */
+  readonly state: 'active' | 'starting' | 'crashed' | 'stopped';
+  /** Differs for each process that systemd starts. */
+  readonly invocation: string;
+}
+
+/** The file of `--package`, as one machine sees it. */
+export interface PackageFacts {
+  readonly name: string;
+  readonly version: string;
+  readonly architecture: string;
+  readonly machineArchitecture: string;
+  /** Empty if there is none. */
+  readonly installedVersion: string;
+  readonly change: 'none' | 'install' | 'downgrade';
+  /** Programs and units that would be used instead of the package's. */
+  readonly shadows: readonly string[];
+}
+
+/** What a machine has of one service. */
+export interface Facts extends UnitState {
+  /** Those of the service's files that exist. */
+  readonly hashes: ReadonlyMap<string, string>;
+  /** The contents of config.yml and the certificates. */
+  readonly texts: ReadonlyMap<string, string>;
+  readonly record?: DeployRecord | undefined;
+  /** The program, unit or user that the machine lacks. */
+  readonly missing: readonly string[];
+  readonly package?: PackageFacts | undefined;
+  /** The configuration file that kontikid.service reads; empty if it has none. */
+  readonly configFile: string;
+  /** Absent if the member has no data. The ids are absent if its log cannot be read. */
+  readonly data?: { readonly clusterId?: bigint; readonly nodeId?: bigint } | undefined;
+  /** All data directories in the members' usual place. */
+  readonly dataDirectories: readonly string[];
+  /** The file system of `dataDirectory`. */
+  readonly device: string;
+}
+
+/** What a cluster that has a quorum says about itself. */
+export interface ClusterFacts {
+  readonly id: bigint;
+  readonly leader: bigint;
+  readonly members: readonly {
+    readonly id: bigint;
+    readonly peerUrls: readonly string[];
+    readonly hasStarted: boolean;
+    readonly isLearner: boolean;
+  }[];
+  readonly isAuthEnabled: boolean;
+  readonly users: readonly string[];
+}
+
+export interface Found {
+  /** By the name of the service. Those on unreachable machines are missing. */
+  readonly facts: ReadonlyMap<string, Facts>;
+  /** The names of the members that are ready. */
+  readonly ready: ReadonlySet<string>;
+  readonly cluster?: ClusterFacts | undefined;
+}
+
+export interface DeployOptions {
+  /** Copy to these services, and start nothing. */
+  readonly filesOnly?: readonly string[] | undefined;
+  /** Stopped services that are to be started. */
+  readonly start: readonly string[];
+  readonly allowsDowntime: boolean;
+  readonly allowsDowngrade: boolean;
+  readonly overwrites: boolean;
+}
+
+export function hashOf(content: string | Uint8Array): string {
+  return createHash('sha256').update(content).digest('hex');
+}
+
+export function configPathOf({ directory }: Service): string {
+  return `${directory}/config.yml`;
+}
+
+/** A member's config.yml with the shared settings; empty for the backup. */
+export function configOf(service: Service): string {
+  return service.files.get(configPathOf(service))?.toString() ?? '';
+}

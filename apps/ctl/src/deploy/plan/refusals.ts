@@ -1,0 +1,163 @@
+/*
+ * The reasons for which a deployment changes nothing. Each sentence names its remedy.
+ */
+import { posix } from 'node:path';
+import { isSameAuthority } from '../../certificates/chain.js';
+import { DEPLOY_FILE, SETTINGS_FILE, shellWord } from '../../cluster-folder/cluster-folder.js';
+import { certificatesIn, unknownFiles } from './files.js';
+import { differences, forcesNewCluster, identityChanges, mayBootstrap, settingOf } from './member-config.js';
+import { BACKUP_VARIABLES, configOf, configPathOf, MEMBER_HOME } from './model.js';
+import type { Situation, Target } from './situation.js';
+
+type Rule = (target: Target, situation: Situation) => string | undefined;
+
+export function refusalsOf(situation: Situation): readonly string[] {
+  const ofMachines = situation.targets.flatMap((target) => {
+    const isMember = target.service.role === 'member';
+    const rules = isMember ? [otherCluster, programs, dangerousSetting, outdated, lostData] : [programs, outdated];
+    // The first cause often explains the others.
+    const reason = rules.map((rule) => rule(target, situation)).find((each) => each !== undefined);
+    return reason === undefined ? [] : [`${target.title} ${reason}`];
+  });
+  const reason = situation.options.filesOnly === undefined ? clusterRefusal(situation) : undefined;
+  return ofMachines.length > 0 || reason === undefined ? ofMachines : [reason];
+}
+
+const otherCluster: Rule = (
+  { service, facts, config, isRunning },
+  { wanted, options, cluster, members, isFounded },
+) => {
+  const { data, record, configFile, dataDirectories, texts } = facts;
+  const remedy = 'Check the address. If that data is not needed, stop kontikid there and move the data away';
+  if (isRunning && posix.resolve(MEMBER_HOME, configFile) !== configPathOf(service)) {
+    return `runs a member that does not use ${configPathOf(service)}. ${remedy}`;
+  }
+  if (data === undefined) {
+    // The guides set a member's old data aside under such a name.
+    const others = dataDirectories.filter((path) => !(isFounded && path.startsWith(`${service.directory}.`)));
+    return others.length > 0 ? `has other data in ${others.join(', ')}. ${remedy}` : undefined;
+  }
+  const ids = new Set(members.flatMap((each) => each.facts.data?.clusterId ?? []));
+  if (data.clusterId !== undefined && data.clusterId !== cluster?.id && (cluster !== undefined || ids.size > 1)) {
+    const own = `has data of the cluster ${data.clusterId.toString(16)}`;
+    if (cluster !== undefined)
+      return `${own}, and the running members have that of ${cluster.id.toString(16)}. ${remedy}`;
+    const others = members.filter((each) => (each.facts.data?.clusterId ?? data.clusterId) !== data.clusterId);
+    return `${own}, unlike ${others.map(({ title }) => title).join(', ')}. Check the addresses. During a restore, give every member the restored data`;
+  }
+  // That is how a cluster whose folder was lost gets a new one.
+  if (options.filesOnly !== undefined && options.overwrites) return undefined;
+  const trusted = certificatesIn(texts.get(`${service.directory}/ca.crt`));
+  const hasOtherCa =
+    trusted.length > 0 && !trusted.some((ca) => wanted.authorities.some((each) => isSameAuthority(ca, each)));
+  const tokens = new Set([config ?? '', configOf(service)].map((text) => settingOf(text, 'initial-cluster-token')));
+  const isUnexplained = config === undefined && record === undefined && mayBootstrap(configOf(service));
+  if (!hasOtherCa && !isUnexplained && (tokens.size === 1 || tokens.has(''))) return undefined;
+  return (
+    `has the data of a cluster that this folder does not describe, in ${service.dataDirectory}. ${remedy}. ` +
+    'If it is your cluster, use its latest folder; if that is lost, see docs/guides/expired-certificates.md'
+  );
+};
+
+const programs: Rule = ({ facts: { package: debian, missing } }, { options }) => {
+  if (debian === undefined) {
+    return missing.length === 0
+      ? undefined
+      : `lacks ${missing.join(', ')}. Add --package with the Debian package, or see docs/reference/service.md`;
+  }
+  const { name, version, architecture, machineArchitecture, installedVersion, change, shadows } = debian;
+  if (name !== 'kontiki') return `would get the package ${name}. Name the file kontiki_….deb of a release`;
+  if (![machineArchitecture, 'all'].includes(architecture)) {
+    return `needs a package for ${machineArchitecture}, but this one is for ${architecture}. Name the right file`;
+  }
+  if (shadows.length > 0) return `has ${shadows.join(' and ')}, which would hide the package's. Delete that first`;
+  if (change !== 'downgrade' || options.allowsDowngrade) return undefined;
+  return `has version ${installedVersion}, and the package ${version}. Read docs/guides/upgrade.md, and add --allow-downgrade`;
+};
+
+const dangerousSetting: Rule = ({ service, facts, config, isRunning }, { wanted, options }) => {
+  const filesOnly = wanted.command(`cluster deploy --files-only ${service.name}`);
+  const isForced = forcesNewCluster(configOf(service));
+  const changed = config === undefined ? [] : identityChanges(config, configOf(service));
+  // Without data, a member has only directories to lose: its data may be in the old ones.
+  const moved = changed.filter((key) => facts.data !== undefined || key.endsWith('-dir'));
+  if (options.filesOnly !== undefined) {
+    const keys = [...(isForced && !forcesNewCluster(config ?? '') ? ['force-new-cluster'] : []), ...moved];
+    if (!isRunning || keys.length === 0) return undefined;
+    return `is running, and would use the new ${keys.join(', ')} after any crash. First run \`systemctl stop kontikid\` there`;
+  }
+  if (isForced || forcesNewCluster(config ?? '')) {
+    return (
+      'has force-new-cluster, with which a restart splits the cluster. ' +
+      `Delete that line from ${service.source}/config.yml, and run \`${filesOnly}\``
+    );
+  }
+  if (moved.length === 0) return undefined;
+  return (
+    `would get another ${moved.join(', ')}, and lose its data or its place in the cluster. Undo that change. ` +
+    `If it is intended, stop the member, move its data, and run \`${filesOnly}\``
+  );
+};
+
+const outdated: Rule = ({ service, facts, config }, { wanted, options }) => {
+  const paths = options.overwrites ? [] : unknownFiles(service, facts, wanted.deployments);
+  if (paths.length === 0) return undefined;
+  const { record } = facts;
+  const isBehind = record !== undefined && !wanted.deployments.includes(record.deployment);
+  const cause = isBehind
+    ? `has files of the deployment ${record.deployment}, which this folder does not know. Use the latest copy of the folder, or adopt them:`
+    : 'has files that were not deployed from this folder. To keep them, adopt them:';
+  const lines = paths.flatMap((path) => {
+    if (path === BACKUP_VARIABLES) return [`put the settings of ${path} into ${DEPLOY_FILE}, and add --overwrite`];
+    const target = shellWord(`${service.source}${path.slice(service.directory.length)}`);
+    const fetch = `ssh ${service.machine} sudo cat ${shellWord(shellWord(path))} > ${target}`;
+    if (path !== configPathOf(service) || config === undefined) return [fetch];
+    return differences(configOf(service), config).map(({ key, before, after }) => {
+      const change = after === '' ? `delete ${key}` : `set ${key}: ${JSON.stringify(after)}`;
+      return `${change} in ${SETTINGS_FILE} or ${target} (the folder has ${before === '' ? 'none' : JSON.stringify(before)})`;
+    });
+  });
+  return [cause, ...lines.map((line) => `  ${line}`), "To replace them with the folder's files, add --overwrite"].join(
+    '\n',
+  );
+};
+
+const lostData: Rule = ({ service, facts: { data }, member }, { options, cluster, members, isFounded }) => {
+  if (!isFounded || options.filesOnly !== undefined) return undefined;
+  // The list of members is outdated, which has its own remedy.
+  if (cluster !== undefined && member === undefined) return undefined;
+  if (member !== undefined && data?.nodeId !== undefined && data.nodeId !== member.id) {
+    return `still has the data of a removed member. Stop kontikid there, and move ${service.dataDirectory} away`;
+  }
+  if (data !== undefined || member?.hasStarted === false) return undefined;
+  const withoutQuorum = members.some(({ facts }) => facts.data) ? 'lose-the-quorum.md' : 'back-up-and-restore.md';
+  const guide = cluster === undefined ? withoutQuorum : 'lose-a-member.md';
+  return `has no data in ${service.dataDirectory}, although the cluster has been founded. Mount its disk. If the data is lost, see docs/guides/${guide}`;
+};
+
+function clusterRefusal({ wanted, options, cluster, members, unreachable, isFounded }: Situation): string | undefined {
+  const forced = unreachable.find((service) => forcesNewCluster(configOf(service)));
+  if (forced !== undefined) return `${forced.source}/config.yml has force-new-cluster. Delete that line`;
+  if (!isFounded) {
+    const machines = [...new Set(unreachable.map(({ machine }) => machine))];
+    return machines.length === 0
+      ? undefined
+      : `A new cluster needs all its machines. Make ${machines.join(', ')} reachable`;
+  }
+  if (cluster === undefined) {
+    const stopped = members.filter(({ isRunning }) => !isRunning).map(({ service }) => service.name);
+    if (options.allowsDowntime || stopped.some((name) => options.start.includes(name))) return undefined;
+    const start = stopped.length === 0 ? '' : ` If the stopped members should run, add --start ${stopped.join()}.`;
+    return (
+      `The cluster has no quorum, or does not admit the administrator.${start} ` +
+      'To copy certificates or settings without any restart, use --files-only. See also docs/guides/lose-the-quorum.md'
+    );
+  }
+  const listed = wanted.members.map(({ peerUrl }) => peerUrl);
+  const isSame =
+    listed.every((url) => cluster.members.some(({ peerUrls }) => peerUrls.includes(url))) &&
+    cluster.members.every(({ peerUrls, hasStarted }) => !hasStarted || peerUrls.some((url) => listed.includes(url)));
+  return isSame
+    ? undefined
+    : `The cluster has other members than the folder. Run \`${wanted.command('cluster sync')}\``;
+}

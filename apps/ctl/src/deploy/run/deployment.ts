@@ -1,0 +1,241 @@
+/*
+ * Performs the steps of a plan. A machine records what is about to change before it changes.
+ */
+
+import { enableAuthentication } from '../../administration/enable-authentication.js';
+import type { ClusterFolder } from '../../cluster-folder/cluster-folder.js';
+import type { Invocation } from '../../command-line/command.js';
+import { saveSnapshotFile } from '../../commands/maintenance/snapshot-save.js';
+import { replaceFile } from '../../files/durable-files.js';
+import type { FolderContents } from '../folder/wanted.js';
+import { SNAPSHOT_FILE } from '../plan/describe.js';
+import {
+  configOf,
+  configPathOf,
+  type DeployOptions,
+  type DeployRecord,
+  type Facts,
+  hashOf,
+  type Pending,
+  type Service,
+} from '../plan/model.js';
+import { keepsQuorum, type Step } from '../plan/plan.js';
+import { unitState } from '../remote/inspect.js';
+import {
+  copyFiles,
+  createBackupDirectory,
+  installPackage,
+  lastLogLines,
+  restartUnit,
+  writeRecord,
+} from '../remote/machine.js';
+import type { RemoteShell } from '../remote/ssh.js';
+import { hasRecorded, tryBackupKey, verifyBackup } from './backup-checks.js';
+import type { TunnelledCluster } from './tunnelled-cluster.js';
+
+const POLL_MS = 500;
+const LATE = {
+  member: 'is not ready in time. Check that the members reach each other at their peer ports, or raise --wait',
+  backup: 'has recorded nothing in time. Check that it reaches the members and its destination, or raise --wait',
+} as const;
+
+export interface DeploymentContext {
+  readonly id: string;
+  readonly invocation: Invocation;
+  readonly options: DeployOptions;
+  readonly folder: ClusterFolder;
+  readonly wanted: FolderContents;
+  readonly facts: ReadonlyMap<string, Facts>;
+  /** By machine. */
+  readonly shells: ReadonlyMap<string, RemoteShell>;
+  readonly cluster: TunnelledCluster;
+  readonly debian: Uint8Array | undefined;
+}
+
+export class Deployment {
+  readonly #context: DeploymentContext;
+  /** Those that this run has written. */
+  readonly #records: Map<string, DeployRecord> = new Map();
+
+  constructor(context: DeploymentContext) {
+    this.#context = context;
+  }
+
+  /** @returns sentences for the operator. @throws Error */
+  async perform(step: Step): Promise<readonly string[]> {
+    const { folder, cluster, debian, invocation, wanted } = this.#context;
+    switch (step.kind) {
+      case 'adopt':
+        await this.#record(step.service, {});
+        break;
+      case 'configure':
+        for (const service of step.services)
+          await replaceFile(folder.at(service.name, 'config.yml'), configOf(service));
+        break;
+      case 'snapshot': {
+        await using admin = await cluster.connect(step.service.name);
+        await saveSnapshotFile(admin.settings, invocation.host, folder.at(SNAPSHOT_FILE));
+        break;
+      }
+      case 'install':
+        await this.#whilePending(step.running, {}, () => installPackage(this.#shell(step.service), debian!));
+        break;
+      case 'copy':
+        await this.#copy(step.service, step.files, step);
+        break;
+      case 'start':
+        await this.#start(step.services, step.awaited);
+        break;
+      case 'restart':
+        await this.#restart(step.service);
+        break;
+      case 'enable-auth': {
+        const { ready } = await cluster.survey();
+        await using admin = await cluster.connect([...ready][0] ?? wanted.services[0]!.name);
+        return [await enableAuthentication(admin, folder, wanted.backupUser)];
+      }
+      case 'start-backup':
+        return this.#startBackup(step.service, step.isFirst);
+    }
+    return [];
+  }
+
+  #shell({ machine }: Service): RemoteShell {
+    return this.#context.shells.get(machine)!;
+  }
+
+  #recordOf({ name }: Service): DeployRecord {
+    const { record, hashes } = this.#context.facts.get(name)!;
+    const files = Object.fromEntries([...hashes].map(([path, hash]) => [path, [hash]]));
+    return this.#records.get(name) ?? { deployment: '', stage: 'copied', ...record, files };
+  }
+
+  async #record(service: Service, change: Partial<DeployRecord>): Promise<void> {
+    const record = { ...this.#recordOf(service), ...change, deployment: this.#context.id };
+    await writeRecord(this.#shell(service), service, record);
+    this.#records.set(service.name, record);
+  }
+
+  /** Makes a change that takes effect with the next start of these services. */
+  async #whilePending(services: readonly Service[], pending: Pending, change: () => Promise<void>): Promise<void> {
+    for (const service of services) {
+      const { invocation: _, ...earlier } = this.#recordOf(service).pending ?? {};
+      await this.#record(service, { pending: { ...earlier, ...pending } });
+    }
+    await change();
+    if (this.#context.options.filesOnly === undefined) return;
+    // The operator restarts them, and a later run need not.
+    for (const service of services) {
+      const { invocation } = await unitState(this.#shell(service), service);
+      await this.#record(service, {
+        pending: { ...this.#recordOf(service).pending, previousConfig: undefined, invocation },
+      });
+    }
+  }
+
+  async #copy(
+    service: Service,
+    files: Service['files'],
+    { stage, pending }: Pick<DeployRecord, 'stage' | 'pending'>,
+  ): Promise<void> {
+    const before = this.#recordOf(service).files;
+    const hashes = [...files].map(([path, content]) => [path, hashOf(content)] as const);
+    const either = hashes.map(([path, hash]) => [path, [...(before[path] ?? []), hash]]);
+    await this.#whilePending(pending === undefined ? [] : [service], pending ?? {}, async () => {
+      await this.#record(service, { stage, files: { ...before, ...Object.fromEntries(either) } });
+      await copyFiles(this.#shell(service), service, files);
+      await this.#record(service, {
+        files: { ...before, ...Object.fromEntries(hashes.map(([path, hash]) => [path, [hash]])) },
+      });
+    });
+  }
+
+  /** Starts or restarts services, and waits until they and `awaited` are ready. */
+  async #start(
+    services: readonly Service[],
+    awaited: readonly Service[] = [],
+    isReady = ({ name }: Service): Promise<boolean> => this.#context.cluster.isReady(name),
+  ): Promise<void> {
+    const { host, flags } = this.#context.invocation;
+    const old = new Map<Service, string>();
+    for (const service of services) {
+      old.set(service, (await unitState(this.#shell(service), service)).invocation);
+      await restartUnit(this.#shell(service), service);
+    }
+    const waiting = new Set([...services, ...awaited]);
+    const deadline = host.now() + flags.number('wait');
+    while (waiting.size > 0) {
+      await host.sleep(POLL_MS);
+      for (const service of waiting) {
+        const { state, invocation } = await unitState(this.#shell(service), service);
+        const isNew = invocation !== '' && invocation !== old.get(service);
+        if (isNew && (state === 'crashed' || state === 'stopped')) throw await this.#failure(service, 'has exited');
+        if (isNew && state === 'active' && (await isReady(service))) {
+          waiting.delete(service);
+          if (service.role === 'member') await this.#settle(service);
+        } else if (host.now() > deadline) throw await this.#failure(service, LATE[service.role]);
+      }
+    }
+  }
+
+  async #settle(service: Service): Promise<void> {
+    if (this.#recordOf(service).pending !== undefined) await this.#record(service, { pending: undefined });
+  }
+
+  async #restart(service: Service): Promise<void> {
+    const { wanted, options, cluster, invocation } = this.#context;
+    // The plan may be minutes old. A new leader may also have been elected a moment ago.
+    const deadline = invocation.host.now() + invocation.flags.number('wait');
+    while (!options.allowsDowntime) {
+      const found = await cluster.survey();
+      if (found.cluster !== undefined && keepsQuorum(wanted, found.cluster, found.ready, service)) break;
+      if (invocation.host.now() > deadline) {
+        throw new Error('the other members no longer have a quorum, so it was not restarted. Run `kontikictl doctor`');
+      }
+      await invocation.host.sleep(POLL_MS);
+    }
+    await this.#start([service]).catch(async (cause: Error) => {
+      throw new Error(`${cause.message}\n${await this.#putBack(service)}`, { cause });
+    });
+  }
+
+  /** After a failed restart. @returns a sentence for the operator */
+  async #putBack(service: Service): Promise<string> {
+    const { stage, pending } = this.#recordOf(service);
+    const wasInstalled = (this.#context.facts.get(service.name)!.package?.change ?? 'none') !== 'none';
+    const rollback = 'To return to an earlier release, deploy its package with --allow-downgrade.';
+    const advice = `The remaining members were not changed.${wasInstalled ? ` ${rollback}` : ''}`;
+    if (pending?.previousConfig === undefined) return advice;
+    try {
+      await this.#copy(service, new Map([[configPathOf(service), Buffer.from(pending.previousConfig)]]), { stage });
+      await this.#start([service]);
+      return `${service.name} runs with its previous settings again. Correct the folder, and deploy again. ${advice}`;
+    } catch (error) {
+      return `Its previous settings have not helped: ${(error as Error).message.split('\n')[0]}\n${advice}`;
+    }
+  }
+
+  async #startBackup(service: Service, isFirst: boolean): Promise<readonly string[]> {
+    const { wanted, folder } = this.#context;
+    const [shell, backup] = [this.#shell(service), wanted.backup!];
+    // Later, a missing directory means that a disk is not mounted, unless the operator has chosen a new one.
+    const isNew = isFirst || this.#recordOf(service).destination !== backup.to;
+    if (isNew && service.dataDirectory !== undefined) await createBackupDirectory(shell, service.dataDirectory);
+    await this.#record(service, { destination: backup.to, pending: { isFirstStart: isFirst } });
+    const nowSeconds = Number(await shell.run('date +%s'));
+    await this.#start([service], [], () => hasRecorded(shell, backup, nowSeconds));
+    const sentences = [
+      await verifyBackup(shell, backup.command),
+      ...(isFirst ? await tryBackupKey(shell, folder, backup) : []),
+    ];
+    await this.#settle(service);
+    return sentences;
+  }
+
+  async #failure(service: Service, problem: string): Promise<Error> {
+    const log = await lastLogLines(this.#shell(service), service).catch((error: Error) => error.message);
+    return new Error(
+      `${service.name} on ${service.machine} ${problem}\nIts last log lines:\n${log.replace(/^/gm, '  ')}`,
+    );
+  }
+}

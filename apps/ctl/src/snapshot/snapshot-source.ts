@@ -1,0 +1,43 @@
+import { rpc } from '@kontiki/proto';
+import { Exit, ExitCode } from '../process/exit.js';
+import { Log } from '../process/log.js';
+import { type CallOptions, Session } from '../session/session.js';
+import type { Settings } from '../session/settings.js';
+
+/** A member that is down is no fault here. */
+const SILENT = new Log({ write: () => {} });
+
+/**
+ * Chooses an endpoint whose member has all committed writes. It prefers a follower, which has less work.
+ * @throws Exit if there is none, or if the endpoints may be of several clusters
+ */
+export async function chooseSnapshotSource(settings: Settings, limited: CallOptions): Promise<string> {
+  const failures: string[] = [];
+  let firstError: unknown;
+  const ask = async (endpoint: string) => {
+    try {
+      await using session = await Session.open({ ...settings, endpoints: [endpoint] }, SILENT);
+      await session.call(rpc.ClusterDefinition.methods.memberList, { linearizable: true }, limited);
+      const { header, leader, errors } = await session.call(rpc.MaintenanceDefinition.methods.status, {}, limited);
+      if (errors.some((text) => /corrupt/i.test(text))) throw new Error(errors.join(', '));
+      return [{ endpoint, cluster: `${header?.clusterId} ${leader}`, isLeader: leader === header?.memberId }];
+    } catch (error) {
+      firstError ??= error;
+      failures.push(`${endpoint}: ${(error as Error).message}`);
+      return [];
+    }
+  };
+  const current = (await Promise.all([...new Set(settings.endpoints)].map(ask))).flat();
+  const chosen = current.find(({ isLeader }) => !isLeader) ?? current[0];
+  const isOneCluster =
+    current.every(({ cluster }) => cluster === chosen?.cluster) &&
+    current.filter(({ isLeader }) => isLeader).length < 2;
+  if (chosen !== undefined && isOneCluster) return chosen.endpoint;
+  const cause =
+    chosen === undefined
+      ? `no endpoint is known to be up to date (${failures.join('; ')})`
+      : 'the endpoints do not have one leader';
+  throw new Exit(ExitCode.Interrupted, `${cause}: run \`kontikictl doctor\`, or name the one member to save`, {
+    cause: chosen === undefined ? firstError : undefined,
+  });
+}
