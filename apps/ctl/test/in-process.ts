@@ -1,5 +1,5 @@
+import { toBytes, toText } from '../src/formats/text.js';
 import type { Host, Output } from '../src/process/host.js';
-import { toBytes, toText } from '../src/process/text.js';
 import { run } from '../src/program.js';
 
 export interface RunOptions extends Partial<Pick<Host, 'name' | 'env' | 'execute' | 'onInterrupt' | 'now' | 'sleep'>> {

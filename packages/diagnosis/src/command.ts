@@ -3,13 +3,14 @@
  */
 import type { ServerFacts } from './facts.js';
 import type { Invocation, Step } from './finding.js';
+import { shellWord } from './shell.js';
 
 /** The server that a command is sent to. */
 export type Target = Pick<ServerFacts, 'url'> | undefined;
 
 /** Quotes words for a POSIX shell. */
 export function shellWords(...words: readonly string[]): string {
-  return words.map((word) => (/^[\w./:,@=-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`)).join(' ');
+  return words.map(shellWord).join(' ');
 }
 
 export function commandStep(text: string, invocation: Invocation): Step {

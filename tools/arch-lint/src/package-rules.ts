@@ -21,6 +21,8 @@ export interface PackageRules {
   readonly external: Readonly<Record<string, readonly string[]>>;
   /** Files and folders (`…/`) under `src` that may perform I/O, read clocks or use randomness. Others use ports. */
   readonly ioAllowed: readonly string[];
+  /** Folders (`…/`) under `src` that perform no I/O, not even through the files of the package that they import. */
+  readonly pure?: readonly string[];
   /** Whether its build includes the imported packages of this repository, so that they are not installed separately. */
   readonly bundled?: true;
 }
@@ -157,6 +159,18 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
   ctl: {
     internal: ['std', 'proto', 'client', 'daemon', 'datadir', 'diagnosis', 'transfer'],
     internalInTests: ['bbolt', 'sim'],
+    layers: [
+      ['formats/', 'files/'],
+      ['process/', 'certificates/'],
+      ['command-line/', 'cluster-folder/'],
+      ['session/'],
+      ['backup/'],
+      ['printers/', 'snapshot/', 'administration/'],
+      ['deploy/', 'doctor/'],
+      ['commands/'],
+      ['program.ts'],
+      ['main.ts', 'internal.ts'],
+    ],
     external: {
       '@aws-sdk/client-s3': ['backup/storage/s3-client.ts', 'backup/storage/s3-storage.ts'],
       '@peculiar/x509': ['certificates/signing.ts'],
@@ -205,11 +219,11 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       'commands/backup/verify.ts',
       'commands/storage/open.ts',
       'commands/storage/snapshot-object.ts',
-      'commands/maintenance/snapshot-save.ts',
       'commands/check/load.ts',
       'commands/keys/edit.ts',
       'commands/kv/import.ts',
     ],
+    pure: ['deploy/plan/'],
     bundled: true,
   },
   console: {

@@ -99,3 +99,13 @@ describe('I/O boundaries', () => {
     expect(problems('Date.now();', file)).toHaveLength(core ? 1 : 0);
   });
 });
+
+it('finds I/O that the plan of a deployment reaches through other files', () => {
+  const files = {
+    'apps/ctl/src/deploy/plan/plan.ts': "import '../../cluster-folder/names.js';",
+    'apps/ctl/src/cluster-folder/names.ts': "import '../files/read.js';",
+    'apps/ctl/src/files/read.ts': "import 'node:fs';",
+    'apps/ctl/src/files/write.ts': "import 'node:fs';",
+  };
+  expect(ioBoundaries(inMemoryRepository(files)).map(({ file }) => file)).toEqual(['apps/ctl/src/files/read.ts']);
+});

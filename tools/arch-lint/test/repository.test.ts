@@ -26,7 +26,7 @@ describe('the repository', () => {
     'packages import only what their rules allow': dependencies,
     'files do not import each other in cycles': cycles,
     'folders do not import each other in cycles': folderCycles,
-    'the server imports only from lower layers': layers,
+    'the server and kontikictl import only from lower layers': layers,
     'packages are imported by their entry points only': entryPoints,
     'no relative import leaves its package': relativeImports,
     'only drivers and adapters perform I/O': ioBoundaries,

@@ -1,6 +1,7 @@
 import { type DeepPartial, type MethodDefinition, rpc } from '@kontiki/proto';
 import { checkAdminExpiry } from '../cluster-folder/admin-expiry.js';
-import { ADMIN, ClusterFolder } from '../cluster-folder/cluster-folder.js';
+import { ClusterFolder } from '../cluster-folder/cluster-folder.js';
+import { ADMIN } from '../cluster-folder/names.js';
 import { type Invocation, inheritedFlags } from '../command-line/command.js';
 import { applyEnvironment } from '../command-line/environment.js';
 import type { MemberUrls } from '../formats/member-address.js';

@@ -3,23 +3,13 @@ import { existsSync } from 'node:fs';
 import { readPasswordFile } from '@kontiki/daemon/flags';
 import { commonNameOf, readCertificates } from '@kontiki/daemon/tls';
 import { rpc } from '@kontiki/proto';
-import { ADMIN, type ClusterFolder } from '../cluster-folder/cluster-folder.js';
+import type { ClusterFolder } from '../cluster-folder/cluster-folder.js';
 import { loginsWith } from '../cluster-folder/issued-logins.js';
-import type { Run } from '../command-line/command.js';
+import { ADMIN } from '../cluster-folder/names.js';
 import { replaceFile } from '../files/durable-files.js';
-import { Administrator, openFolder } from './administrator.js';
+import type { Administrator } from './administrator.js';
 
 const { methods } = rpc.AuthDefinition;
-/** The members may have been started a moment ago. */
-const START_MS = 30_000;
-
-export const enableAuth: Run = async (invocation) => {
-  const { flags, host } = invocation;
-  await using folder = await openFolder(invocation);
-  await using admin = await Administrator.connect(invocation, folder);
-  await admin.members(flags.isSet('command-timeout') ? undefined : START_MS);
-  host.stdout.write(`${await enableAuthentication(admin, folder)}\n`);
-};
 
 /**
  * Each call is skipped or harmless if it was made before, so this can be repeated.

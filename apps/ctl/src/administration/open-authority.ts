@@ -1,8 +1,9 @@
 import { existsSync } from 'node:fs';
 import { readCertificates } from '@kontiki/daemon/tls';
+import { shellWord } from '@kontiki/diagnosis/shell';
 import { Authority, type AuthoritySource } from '../certificates/authority.js';
 import { isSameAuthority, isSelfSigned, titleOf } from '../certificates/chain.js';
-import { type ClusterFolder, shellWord } from '../cluster-folder/cluster-folder.js';
+import type { ClusterFolder } from '../cluster-folder/cluster-folder.js';
 import { intermediateRenewal } from '../cluster-folder/holder-files.js';
 import type { Invocation } from '../command-line/command.js';
 import { badArguments } from '../process/exit.js';

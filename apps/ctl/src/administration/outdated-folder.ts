@@ -2,9 +2,10 @@
  * Signs that the members have got their files from a later copy of the folder. The files of this one would lock them out.
  */
 import { keyIdOf, readCertificates } from '@kontiki/daemon/tls';
+import { shellWord } from '@kontiki/diagnosis/shell';
 import { type Chain, endOf, isIssuedBy, isSelfSigned } from '../certificates/chain.js';
 import { error, type Finding } from '../certificates/diagnose.js';
-import { type ClusterFolder, shellWord } from '../cluster-folder/cluster-folder.js';
+import type { ClusterFolder } from '../cluster-folder/cluster-folder.js';
 import type { MemberMetrics } from '../session/member-metrics.js';
 
 export const OUTDATED_REMEDY: string =

@@ -3,10 +3,12 @@
  */
 import { readFile } from 'node:fs/promises';
 import { keyIdOf } from '@kontiki/daemon/tls';
+import { shellWord } from '@kontiki/diagnosis/shell';
 import type { Identity } from '../certificates/authority.js';
 import { type Chain, isIssuedBy } from '../certificates/chain.js';
 import { type Probe, probe } from '../certificates/probe.js';
-import { ADMIN, type ClusterFolder, shellWord } from '../cluster-folder/cluster-folder.js';
+import type { ClusterFolder } from '../cluster-folder/cluster-folder.js';
+import { ADMIN } from '../cluster-folder/names.js';
 import type { Invocation } from '../command-line/command.js';
 import { readMemberMetrics } from '../session/member-metrics.js';
 import { Administrator } from './administrator.js';

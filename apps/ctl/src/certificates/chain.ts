@@ -5,7 +5,7 @@ import { commonNameOf, readFields } from '@kontiki/daemon/tls';
 export type Chain = readonly X509Certificate[];
 
 export function endOf({ validTo }: X509Certificate): number {
-  return Date.parse(validTo);
+  return new Date(validTo).getTime();
 }
 
 /** For messages: the common name, or else the whole subject, in quotes. */

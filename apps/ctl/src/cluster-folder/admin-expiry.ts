@@ -2,7 +2,8 @@ import { dirname } from 'node:path';
 import { readCertificates } from '@kontiki/daemon/tls';
 import { endOf, timeText } from '../certificates/chain.js';
 import { Exit, ExitCode } from '../process/exit.js';
-import { ADMIN, ClusterFolder } from './cluster-folder.js';
+import { ClusterFolder } from './cluster-folder.js';
+import { ADMIN } from './names.js';
 
 /** @throws Exit with the command that renews the administrator's certificate, if it has expired */
 export async function checkAdminExpiry(folder: ClusterFolder): Promise<void> {

@@ -3,6 +3,7 @@ import { readdir, readFile, rm } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { decodeText } from '@kontiki/daemon/flags';
 import { readCertificates } from '@kontiki/daemon/tls';
+import { shellWord } from '@kontiki/diagnosis/shell';
 import { type DirectoryLock, DirectoryLockedError } from '@kontiki/std';
 import { nodeFileSystem } from '@kontiki/std/node';
 import type { Chain } from '../certificates/chain.js';
@@ -18,20 +19,8 @@ import {
 import { readEditedFile } from '../files/edited-file.js';
 import { isForbidden, ownerFor } from '../files/file-access.js';
 import { checkName, type MemberUrls } from '../formats/member-address.js';
+import { ADMIN, BACKUP, BACKUP_KEY_FILE, DEPLOY_FILE, MEMBER_NAME, SETTINGS_FILE, VARIABLES_FILE } from './names.js';
 
-/** The common name of all members, and of nobody else. It is no user, so a member's certificate can read no key. */
-export const MEMBER_NAME = 'kontiki-member';
-/** The folder of the client that logs in as root. */
-export const ADMIN = 'admin';
-export const SETTINGS_FILE = 'settings.yml';
-/** The backup service of `cluster deploy`, and the folder of its certificate. */
-export const BACKUP = 'backup';
-export const DEPLOY_FILE = 'deploy.yml';
-/** The ids of the deployments that the folder knows, one in each line. */
-export const DEPLOYMENTS_FILE = 'deployments.txt';
-/** The backup's secret key, until the operator has moved it to a safe place. */
-export const BACKUP_KEY_FILE = 'backup.key';
-export const VARIABLES_FILE = 's3.env';
 const STATE_FILE = 'cluster.json';
 /** Written first by `cluster init`, and renamed last. */
 const PLAN_FILE = 'cluster.json.planned';
@@ -275,10 +264,6 @@ export function checkNewName(name: string): void {
   if (['ca', ADMIN, MEMBER_NAME, STATE_FILE, PLAN_FILE, SETTINGS_FILE].includes(name.toLowerCase())) {
     throw new Error(`the name ${name} is reserved: choose another`);
   }
-}
-
-export function shellWord(text: string): string {
-  return /^[\w./:,@=-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
 }
 
 /** @throws Error if this user may not read the folder, or one of these subfolders */

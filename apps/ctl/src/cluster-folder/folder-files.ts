@@ -7,7 +7,7 @@ import type { Authority, Identity } from '../certificates/authority.js';
 import { type Chain, pemOf } from '../certificates/chain.js';
 import type { Files } from '../files/durable-files.js';
 import { hostOf, type MemberAddress, type MemberUrls, portOf } from '../formats/member-address.js';
-import { MEMBER_NAME } from './cluster-folder.js';
+import { MEMBER_NAME } from './names.js';
 
 /** For probes on the machine itself, and the source address of members that share a machine. */
 const LOOPBACK = ['localhost', '127.0.0.1', '::1'];

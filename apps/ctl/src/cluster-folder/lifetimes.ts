@@ -8,7 +8,8 @@ import { endOf, timeText } from '../certificates/chain.js';
 import { DEFAULT_VALID_MS, UNTIL_CA_EXPIRES } from '../certificates/default-lifetimes.js';
 import { issuedForMs } from '../certificates/renewal-time.js';
 import { BROWSER_FILE } from './browser-files.js';
-import { ADMIN, type ClusterFolder } from './cluster-folder.js';
+import type { ClusterFolder } from './cluster-folder.js';
+import { ADMIN } from './names.js';
 
 /** The default lifetime of the certificate of an application or a member. It may be {@link UNTIL_CA_EXPIRES}. */
 export function applicationLifetimeMs({ state }: ClusterFolder, signer: number = state.signer): number {

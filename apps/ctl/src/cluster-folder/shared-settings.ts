@@ -8,7 +8,8 @@ import { readConfigFile } from '@kontiki/daemon/settings';
 import { replaceFile } from '../files/durable-files.js';
 import { readEditedFile } from '../files/edited-file.js';
 import { hostOf, type MemberUrls } from '../formats/member-address.js';
-import { type ClusterFolder, SETTINGS_FILE } from './cluster-folder.js';
+import type { ClusterFolder } from './cluster-folder.js';
+import { SETTINGS_FILE } from './names.js';
 import { checkConfig, SHARED_KEYS, warningNote } from './setting-values.js';
 import { blankSharedLines, parseSettings, type Settings, spellingOf, unquoted, withSettings } from './settings-text.js';
 

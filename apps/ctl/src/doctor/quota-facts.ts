@@ -1,6 +1,6 @@
 import type { ServerFacts } from '@kontiki/diagnosis';
 import type { kontiki } from '@kontiki/proto';
-import { toText } from '../process/text.js';
+import { toText } from '../formats/text.js';
 
 /** @returns `undefined` if the server has no quotas, or does not list them */
 export async function readQuotas(

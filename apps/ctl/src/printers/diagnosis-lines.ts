@@ -1,5 +1,5 @@
 import { type Diagnosis, type Finding, isStandingAdvice, UNFINISHED_REPLACEMENT } from '@kontiki/diagnosis';
-import { forCell } from '../process/text.js';
+import { forCell } from '../formats/text.js';
 import { memberReportLines } from './member-report-lines.js';
 
 /** The report of `doctor` for people. */

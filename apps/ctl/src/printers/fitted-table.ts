@@ -1,4 +1,4 @@
-import { forCell } from '../process/text.js';
+import { forCell } from '../formats/text.js';
 import type { Rows } from './rows.js';
 
 const GAP = '  ';

@@ -1,7 +1,8 @@
 import { auth, type kv, type rpc } from '@kontiki/proto';
 import { prefixEnd } from '../formats/prefix-end.js';
+import { forCell, toText } from '../formats/text.js';
 import type { Host } from '../process/host.js';
-import { forCell, toText, writeStored } from '../process/text.js';
+import { writeStored } from '../process/write-stored.js';
 import { backupLines } from './backup-lines.js';
 import { quotaRows } from './quota-rows.js';
 import type { PrinterOptions, Renderers } from './results.js';

@@ -3,9 +3,9 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { anyBytes } from '../../test/any-text.js';
 import { quote } from '../formats/go/quote.js';
+import { forTerminal, toBytes, toText } from '../formats/text.js';
 import type { Host } from '../process/host.js';
 import { ProcessOutput } from '../process/process-output.js';
-import { forTerminal, toBytes, toText } from '../process/text.js';
 import { createPrinter } from './printer.js';
 
 type Pair = { readonly key: Uint8Array; readonly value: Uint8Array };

@@ -1,6 +1,6 @@
 import Table from 'cli-table3';
+import { forCell } from '../formats/text.js';
 import type { Host } from '../process/host.js';
-import { forCell } from '../process/text.js';
 import { quotaRows } from './quota-rows.js';
 import type { PrinterOptions, Renderers } from './results.js';
 import {

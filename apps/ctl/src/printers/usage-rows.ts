@@ -1,6 +1,6 @@
 import { kontiki } from '@kontiki/proto';
 import { humanBytes } from '../formats/human-bytes.js';
-import { toText } from '../process/text.js';
+import { toText } from '../formats/text.js';
 import type { Rows } from './rows.js';
 
 /** A row for each entry, and one with their sums. */

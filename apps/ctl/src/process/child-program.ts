@@ -4,11 +4,13 @@
  * Node passes arguments and variables as UTF-8 and resets every signal. Where that would change something, `sh` reads the command
  * from a pipe, byte for byte, and replaces itself by it.
  */
+
 import { type ChildProcess, type IOType, spawn } from 'node:child_process';
 import { accessSync, closeSync, constants, openSync, readFileSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
+import { shellWord } from '@kontiki/diagnosis/shell';
 import { quote } from '../formats/go/quote.js';
-import { toBytes, toText } from './text.js';
+import { toBytes, toText } from '../formats/text.js';
 
 const SHELL = '/bin/sh';
 const SHELL_VARIABLE = /^[A-Za-z_]\w*$/;
@@ -64,7 +66,7 @@ function start(command: readonly string[], options: ChildOptions, spawnProgram: 
 
 function scriptFor(command: readonly string[], env: Readonly<Record<string, string>>, ignoresHangup: boolean): string {
   const variables = Object.entries(env).map(([name, value]) => ({
-    word: forShell(`${name}=${value}`),
+    word: shellWord(`${name}=${value}`),
     isExportable: SHELL_VARIABLE.test(name),
   }));
   // Other users can see the arguments of `env`, so it only gets what a shell cannot pass on, such as `log.level`.
@@ -76,12 +78,8 @@ function scriptFor(command: readonly string[], env: Readonly<Record<string, stri
     ...(ignoresHangup ? ["trap '' HUP"] : []),
     // `command` keeps the shell from ending at a variable that is read-only in it, such as SHELLOPTS.
     ...variables.filter(({ isExportable }) => isExportable).map(({ word }) => `command export ${word} 2>/dev/null`),
-    ['exec', ...setOthers, ...command.map(forShell), '</dev/null\n'].join(' '),
+    ['exec', ...setOthers, ...command.map(shellWord), '</dev/null\n'].join(' '),
   ].join('\n');
-}
-
-function forShell(text: string): string {
-  return `'${text.replaceAll("'", "'\\''")}'`;
 }
 
 /** The variables of this process. Those that are not UTF-8 reach Node with the bytes lost; Linux still has them. */

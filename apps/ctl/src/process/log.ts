@@ -1,6 +1,6 @@
 import type { LogFields, Logger } from '@kontiki/std';
+import { forCell } from '../formats/text.js';
 import type { Output } from './host.js';
-import { forCell } from './text.js';
 
 type LogOutput = Pick<Output, 'write'> & Partial<Pick<Output, 'isTerminal'>>;
 

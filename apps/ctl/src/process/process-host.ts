@@ -4,13 +4,13 @@ import { createInterface } from 'node:readline';
 import { setTimeout as delay } from 'node:timers/promises';
 import { decodeSecret } from '@kontiki/daemon/flags';
 import type { ProcessSignals } from '@kontiki/std/node';
+import { toText } from '../formats/text.js';
 import { runChild } from './child-program.js';
 import { badArguments, inputTooLarge } from './exit.js';
 import { type Host, type Input, MAX_INPUT_BYTES } from './host.js';
 import { inheritedDescriptors } from './inherited-descriptors.js';
 import { ProcessOutput } from './process-output.js';
 import { stopProcessTree } from './process-tree.js';
-import { toText } from './text.js';
 
 /** The process that was started from a command line. */
 export function processHost(signals: ProcessSignals): Host {

@@ -1,5 +1,5 @@
+import { forTerminal, toBytes } from '../formats/text.js';
 import type { Output } from './host.js';
-import { forTerminal, toBytes } from './text.js';
 
 /** What is written in one go, or 64 KiB of it, leaves in one write. */
 const BATCH_BYTES = 64 * 1024;

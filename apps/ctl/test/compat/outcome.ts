@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { setTimeout as delay } from 'node:timers/promises';
+import { toBytes, toText } from '../../src/formats/text.js';
 import type { Host, Output } from '../../src/process/host.js';
-import { toBytes, toText } from '../../src/process/text.js';
 import { run } from '../../src/program.js';
 import type { CommandLine } from './command-lines.js';
 

@@ -4,6 +4,7 @@ import type { Finding } from '../finding.js';
 import { APPS, isIn, PACKAGES } from '../package-rules.js';
 import { locate, type Repository } from '../repository.js';
 import { isTest, lineOf, type Source } from '../source.js';
+import { sourceImports } from './cycles.js';
 
 const RULE = 'only drivers and adapters perform I/O';
 
@@ -29,24 +30,30 @@ const MEMBERS: Readonly<Record<string, string>> = {
 /** What needs no I/O in the modules of Node, and in our adapters for it. */
 const PURE: Readonly<Record<string, readonly string[]>> = {
   'node:net': ['isIP', 'isIPv4', 'isIPv6'],
+  'node:crypto': ['createHash', 'X509Certificate'],
+  'node:path': ['posix'],
+  'node:url': ['domainToASCII'],
+  'node:util': ['isDeepStrictEqual'],
   '@kontiki/auth/node': ['SimpleTokens', 'JwtTokens', 'JwtAlgorithm', 'JWT_ALGORITHMS', 'PASSWORD_BYTES_MAX'],
 };
 const ADAPTERS = /^@kontiki\/\w+\/node$/;
 
 /** Time, randomness, files, sockets and the process must be accessed through ports, except in the files of `ioAllowed`. */
 export function ioBoundaries(repository: Repository): Finding[] {
+  const isListed = (path: string, list: 'ioAllowed' | 'pure'): boolean | undefined => {
+    const { folder, rest } = locate(path);
+    const [kind, name] = folder.split('/') as [string, string];
+    const rules = kind === 'packages' ? PACKAGES[name] : kind === 'apps' ? APPS[name] : undefined;
+    if (rules === undefined || !rest.startsWith('src/') || isTest(rest)) return undefined;
+    return isIn(rest.slice('src/'.length), rules[list] ?? []);
+  };
+  const imports = sourceImports(repository);
+  const pure = new Set(repository.sources.map(({ path }) => path).filter((path) => isListed(path, 'pure')));
+  // The loop also visits the files that it adds.
+  for (const path of pure) for (const { to } of imports.get(path) ?? []) pure.add(to);
   return repository.sources
-    .filter(({ path }) => isPure(path))
+    .filter(({ path }) => pure.has(path) || isListed(path, 'ioAllowed') === false)
     .flatMap((source) => [...modules(source), ...globals(source)]);
-}
-
-function isPure(path: string): boolean {
-  const { folder, rest } = locate(path);
-  const [kind, name] = folder.split('/') as [string, string];
-  const rules = kind === 'packages' ? PACKAGES[name] : kind === 'apps' ? APPS[name] : undefined;
-  return (
-    rules !== undefined && rest.startsWith('src/') && !isTest(rest) && !isIn(rest.slice('src/'.length), rules.ioAllowed)
-  );
 }
 
 function modules({ path, imports }: Source): Finding[] {

@@ -1,3 +1,4 @@
+import { shellWord } from '@kontiki/diagnosis/shell';
 import type { MemberState } from './cluster-state.js';
 
 type Peer = Pick<MemberState, 'id' | 'name' | 'peerUrls'>;
@@ -24,7 +25,7 @@ export function startCommand(name: string, added: Peer, members: readonly Peer[]
     'advertise-client-urls': clientUrls.join(),
     'listen-client-urls': listenUrlsOf(clientUrls),
   };
-  return ['kontikid', ...Object.entries(flags).map(([flag, value]) => `--${flag}=${quoted(value)}`)].join(' ');
+  return ['kontikid', ...Object.entries(flags).map(([flag, value]) => `--${flag}=${shellWord(value)}`)].join(' ');
 }
 
 /** A member listens on addresses, not on names. */
@@ -36,9 +37,4 @@ function listenUrlsOf(urls: readonly string[]): string {
     ),
   );
   return [...new Set(listened)].join();
-}
-
-/** For a POSIX shell. */
-function quoted(word: string): string {
-  return /^[\w.,:=/@-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 }

@@ -12,9 +12,11 @@ import {
   readPair,
   readPemFile,
 } from '@kontiki/daemon/tls';
+import { shellWord } from '@kontiki/diagnosis/shell';
 import { type Chain, endOf, pathOf, titleOf } from '../../certificates/chain.js';
 import { checkValidity, error, type Finding, type Remedies } from '../../certificates/diagnose.js';
-import { ADMIN, ClusterFolder, shellWord } from '../../cluster-folder/cluster-folder.js';
+import { ClusterFolder } from '../../cluster-folder/cluster-folder.js';
+import { ADMIN } from '../../cluster-folder/names.js';
 import { isExposed } from '../../files/file-access.js';
 import { hostOf } from '../../formats/member-address.js';
 import { checkDeliveries, checkReplacement } from './check-holders.js';

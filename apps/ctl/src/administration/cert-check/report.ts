@@ -1,8 +1,8 @@
 import { UNFINISHED_REPLACEMENT } from '@kontiki/diagnosis';
 import { type Chain, endOf, pathOf, timeText, titleOf } from '../../certificates/chain.js';
 import { diagnose, error, type Finding, type Requirements } from '../../certificates/diagnose.js';
+import { forCell } from '../../formats/text.js';
 import type { Host } from '../../process/host.js';
-import { forCell } from '../../process/text.js';
 
 const DAY_MS = 86_400_000;
 

@@ -2,8 +2,8 @@ import { auth, rpc } from '@kontiki/proto';
 import type { Run } from '../../command-line/command.js';
 import type { Flags } from '../../command-line/flag.js';
 import { prefixEnd } from '../../formats/prefix-end.js';
+import { toBytes, toText } from '../../formats/text.js';
 import { badArguments } from '../../process/exit.js';
-import { toBytes, toText } from '../../process/text.js';
 import { exitWith, withSession } from '../with-session.js';
 
 const { methods } = rpc.AuthDefinition;

@@ -2,8 +2,8 @@ import type { KeySelector } from '../../backup/read/key-selection.js';
 import { parseAge } from '../../backup/read/point.js';
 import type { Keep } from '../../backup/retention.js';
 import type { Flags } from '../../command-line/flag.js';
+import { toBytes } from '../../formats/text.js';
 import { badArguments } from '../../process/exit.js';
-import { toBytes } from '../../process/text.js';
 
 /** The keys that `--prefix` and `--exact-key` name. */
 export function selectorsOf(flags: Flags): readonly KeySelector[] {

@@ -15,9 +15,9 @@ import {
   type UndoPlan,
 } from '../../backup/undo.js';
 import type { Invocation } from '../../command-line/command.js';
+import { forCell, toText } from '../../formats/text.js';
 import { badArguments, Exit, ExitCode } from '../../process/exit.js';
 import { openProgress } from '../../process/progress.js';
-import { forCell, toText } from '../../process/text.js';
 import { listQuotas, withRateDelay } from '../../session/bulk-writes.js';
 import { failedWith } from '../../session/error-kinds.js';
 import { withSession } from '../with-session.js';

@@ -14,10 +14,11 @@ import { type Chain, endOf, isSelfSigned, pemOf, timeText, titleOf } from '../..
 import type { ProbeOptions } from '../../certificates/probe.js';
 import { isDue } from '../../certificates/renewal-time.js';
 import { renewedBrowserFiles } from '../../cluster-folder/browser-files.js';
-import { ADMIN, type ClusterFolder, type Holder } from '../../cluster-folder/cluster-folder.js';
+import type { ClusterFolder, Holder } from '../../cluster-folder/cluster-folder.js';
 import { intermediateRenewal, isCaFileOutdated, readOwnCertificate } from '../../cluster-folder/holder-files.js';
 import { absenceRemedy, absentClients } from '../../cluster-folder/issued-logins.js';
 import { recordLifetimes, requestedLifetimeMs } from '../../cluster-folder/lifetimes.js';
+import { ADMIN } from '../../cluster-folder/names.js';
 import type { Invocation, Run } from '../../command-line/command.js';
 import { replaceFile } from '../../files/durable-files.js';
 import { hostOf, type MemberUrls } from '../../formats/member-address.js';

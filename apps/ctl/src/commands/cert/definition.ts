@@ -1,60 +1,7 @@
-import type { Command, Run } from '../../command-line/command.js';
-import type { Flag } from '../../command-line/flag.js';
-import { Exit, ExitCode } from '../../process/exit.js';
+import type { Command } from '../../command-line/command.js';
+import { accepts, CA_KEY, DIR, existingCa, explained, VALID_FOR } from '../folder-commands.js';
 import { GROUPS } from '../groups.js';
 
-export const DIR: Flag = {
-  name: 'dir',
-  type: 'string',
-  initial: 'cluster',
-  usage: 'cluster folder, which cluster init creates',
-};
-const VALID_FOR: Flag = {
-  name: 'valid-for',
-  type: 'string',
-  usage: 'lifetime of the certificates (default 365d, or that of the CA: see cluster init)',
-};
-const CA_KEY: Flag = { name: 'ca-key', type: 'string', usage: 'private key file of the CA, if it is not in --dir' };
-const existingCa = (usage: string): readonly Flag[] => [
-  { name: 'ca-cert', type: 'string', usage },
-  { ...CA_KEY, usage: "private key file for --ca-cert, or for the cluster's CA if the key is not in --dir" },
-];
-
-const INIT = `
-Writes a CA, a folder for each member and one for the administrator. Each member gets a certificate, a configuration
-file for kontikid or etcd, and a README.txt. Nothing is copied or started.
-
-Specify each member as NAME=HOST[:CLIENT_PORT[:PEER_PORT]][,OTHER_HOST...]. The client port defaults to 2379, and the
-peer port to the client port plus one. Each OTHER_HOST is added to the certificate. Use it for a load balancer, or for
-another address from which the member connects to its peers.
-
-With --backup-machine, the folder is complete for \`cluster deploy\`. It then describes an encrypted backup, keeps an hour
-of history, and enables the audit log.
-
-Certificates of members and applications last as long as the new CA, ten years. Those of people and the administrator
-last 365 days. With --valid-for or --ca-cert, later certificates of the folder all last 365 days by default. Safari
-opens the console only if the members' certificates last at most 825 days, as with --valid-for 820d.
-`;
-const BACKUP_FLAGS: readonly Flag[] = [
-  { name: 'backup-machine', type: 'string', usage: 'host or member on which cluster deploy runs the backup service' },
-  {
-    name: 'backup-to',
-    type: 'string',
-    initial: '/var/lib/kontiki-backup',
-    usage: 'a directory on that machine, or s3://bucket/prefix',
-  },
-  {
-    name: 'backup-recipient',
-    type: 'strings',
-    usage: 'age public key (age1…) to encrypt the backup with (default: generate a key)',
-  },
-  {
-    name: 'backup-variables',
-    type: 'string',
-    usage: "file with AWS_… variables for s3:// (default: use the machine's instance role)",
-  },
-  { name: 'no-compaction', type: 'bool', usage: 'with --backup-machine: leave compaction to a Kubernetes API server' },
-];
 const ISSUE = `
 Writes the client's files to a new subfolder of the cluster folder. Existing roles and passwords are never changed. If
 the command is interrupted, run it again.
@@ -92,57 +39,6 @@ Without arguments, it checks the cluster folder and its running members. If ther
 cluster at --endpoints. An argument can be a certificate, a directory of certificates, or a member's configuration file.
 A certificate's key and CA are taken from the same directory, or from --key and --cacert.
 `;
-
-export const clusterCommand: Command = {
-  use: 'cluster <subcommand>',
-  summary: 'Sets up a cluster with TLS and authentication',
-  group: GROUPS.additions,
-  isAddition: true,
-  commands: [
-    {
-      use: 'init <name=host>...',
-      summary: 'Writes certificates and configuration files for a new cluster',
-      description: INIT,
-      examples: 'kontikictl cluster init m1=10.0.0.1 m2=10.0.0.2 m3=10.0.0.3 --backup-machine 10.0.0.9',
-      flags: [
-        DIR,
-        VALID_FOR,
-        ...existingCa('an existing CA to use, which is copied into the folder with its key'),
-        ...BACKUP_FLAGS,
-      ],
-      check: (args) => (args.length > 0 ? undefined : 'name the members, as in m1=10.0.0.1 m2=10.0.0.2 m3=10.0.0.3'),
-      load: async () => explained((await import('../cluster/init.js')).init),
-    },
-    {
-      use: 'enable-auth',
-      summary: 'Creates the user root and enables authentication, once the members run',
-      flags: [DIR],
-      check: accepts(0),
-      load: async () => explained((await import('../../administration/enable-authentication.js')).enableAuth),
-    },
-    {
-      use: 'add <name=host>',
-      summary: 'Adds a learner to the running cluster, and writes its folder',
-      flags: [DIR, VALID_FOR, CA_KEY],
-      check: accepts(1),
-      load: async () => explained((await import('../cluster/add.js')).add),
-    },
-    {
-      use: 'configure',
-      summary: "Writes the folder's settings.yml into each config.yml, and keeps the lines that you have added there",
-      flags: [DIR],
-      check: accepts(0),
-      load: async () => explained((await import('../cluster/configure.js')).configure),
-    },
-    {
-      use: 'sync',
-      summary: 'Updates the member list in the cluster folder, for example after `member remove`',
-      flags: [DIR],
-      check: accepts(0),
-      load: async () => explained((await import('../cluster/sync.js')).sync),
-    },
-  ],
-};
 
 export const certCommand: Command = {
   use: 'cert <subcommand>',
@@ -292,15 +188,3 @@ export const certCommand: Command = {
     },
   ],
 };
-
-function accepts(count: number): NonNullable<Command['check']> {
-  return (args) => (args.length === count ? undefined : `accepts ${count} arg(s), received ${args.length}`);
-}
-
-/** Errors about files, certificates and calls have messages for users. */
-export function explained(run: Run): Run {
-  return (invocation) =>
-    run(invocation).catch((cause: unknown) => {
-      throw cause instanceof Exit ? cause : new Exit(ExitCode.Error, (cause as Error).message, { cause });
-    });
-}

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { readPasswordFile } from '@kontiki/daemon/flags';
+import { shellWord } from '@kontiki/diagnosis/shell';
 import { rpc } from '@kontiki/proto';
 import { Administrator, openFolder } from '../../administration/administrator.js';
 import { lastDelivery } from '../../administration/delivery.js';
@@ -10,16 +11,17 @@ import { createPrefixRole } from '../../administration/prefix-role.js';
 import type { Authority, Identity } from '../../certificates/authority.js';
 import { pemOf } from '../../certificates/chain.js';
 import { BROWSER_FILE, browserFiles, createSecret, PASSPHRASE_FILE } from '../../cluster-folder/browser-files.js';
-import { ADMIN, type ClusterFolder, checkNewName, shellWord } from '../../cluster-folder/cluster-folder.js';
+import { type ClusterFolder, checkNewName } from '../../cluster-folder/cluster-folder.js';
 import { clientFiles } from '../../cluster-folder/folder-files.js';
 import { revocationRemedy } from '../../cluster-folder/holder-files.js';
 import { loginsWith, wasIssued } from '../../cluster-folder/issued-logins.js';
 import { applicationLifetimeMs, recordLifetimes } from '../../cluster-folder/lifetimes.js';
+import { ADMIN } from '../../cluster-folder/names.js';
 import type { Invocation, Run } from '../../command-line/command.js';
 import { createFolder, replaceFile } from '../../files/durable-files.js';
 import { parseHost } from '../../formats/member-address.js';
+import { toBytes } from '../../formats/text.js';
 import { badArguments } from '../../process/exit.js';
-import { toBytes } from '../../process/text.js';
 import { canLogIn } from '../../session/password-login.js';
 
 const { methods } = rpc.AuthDefinition;

@@ -16,10 +16,11 @@ import type { Authority } from '../../certificates/authority.js';
 import { type Chain, firstPathOf, isIssuedBy, isSelfSigned, pemOf, titleOf } from '../../certificates/chain.js';
 import { probe } from '../../certificates/probe.js';
 import { renewedBrowserFiles } from '../../cluster-folder/browser-files.js';
-import { ADMIN, type ClusterFolder, MEMBER_NAME, trustedPart } from '../../cluster-folder/cluster-folder.js';
+import { type ClusterFolder, trustedPart } from '../../cluster-folder/cluster-folder.js';
 import { readOwnCertificate, writeCaFiles } from '../../cluster-folder/holder-files.js';
 import { loginsWith } from '../../cluster-folder/issued-logins.js';
 import { holderLifetimeMs, recordLifetimes } from '../../cluster-folder/lifetimes.js';
+import { ADMIN, MEMBER_NAME } from '../../cluster-folder/names.js';
 import type { Invocation, Run } from '../../command-line/command.js';
 import { replaceFile } from '../../files/durable-files.js';
 

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { openFolder } from '../../administration/administrator.js';
-import { SETTINGS_FILE } from '../../cluster-folder/cluster-folder.js';
+import { SETTINGS_FILE } from '../../cluster-folder/names.js';
 import { applySettings } from '../../cluster-folder/shared-settings.js';
 import type { Run } from '../../command-line/command.js';
 

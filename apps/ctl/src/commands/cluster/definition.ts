@@ -1,6 +1,43 @@
 import type { Command } from '../../command-line/command.js';
-import { DIR, explained } from '../cert/definition.js';
+import type { Flag } from '../../command-line/flag.js';
+import { accepts, CA_KEY, DIR, existingCa, explained, VALID_FOR } from '../folder-commands.js';
+import { GROUPS } from '../groups.js';
 
+const INIT = `
+Writes a CA, a folder for each member and one for the administrator. Each member gets a certificate, a configuration
+file for kontikid or etcd, and a README.txt. Nothing is copied or started.
+
+Specify each member as NAME=HOST[:CLIENT_PORT[:PEER_PORT]][,OTHER_HOST...]. The client port defaults to 2379, and the
+peer port to the client port plus one. Each OTHER_HOST is added to the certificate. Use it for a load balancer, or for
+another address from which the member connects to its peers.
+
+With --backup-machine, the folder is complete for \`cluster deploy\`. It then describes an encrypted backup, keeps an hour
+of history, and enables the audit log.
+
+Certificates of members and applications last as long as the new CA, ten years. Those of people and the administrator
+last 365 days. With --valid-for or --ca-cert, later certificates of the folder all last 365 days by default. Safari
+opens the console only if the members' certificates last at most 825 days, as with --valid-for 820d.
+`;
+const BACKUP_FLAGS: readonly Flag[] = [
+  { name: 'backup-machine', type: 'string', usage: 'host or member on which cluster deploy runs the backup service' },
+  {
+    name: 'backup-to',
+    type: 'string',
+    initial: '/var/lib/kontiki-backup',
+    usage: 'a directory on that machine, or s3://bucket/prefix',
+  },
+  {
+    name: 'backup-recipient',
+    type: 'strings',
+    usage: 'age public key (age1…) to encrypt the backup with (default: generate a key)',
+  },
+  {
+    name: 'backup-variables',
+    type: 'string',
+    usage: "file with AWS_… variables for s3:// (default: use the machine's instance role)",
+  },
+  { name: 'no-compaction', type: 'bool', usage: 'with --backup-machine: leave compaction to a Kubernetes API server' },
+];
 const DEPLOY = `
 Logs in to each machine with the system's ssh, as root or as a user with sudo. It inspects all machines and prints its
 plan. Then it installs the package, copies files, starts a new cluster or member, enables authentication, and starts
@@ -18,22 +55,72 @@ const DEPLOY_EXAMPLES = `  # Set up or upgrade the cluster
   # Without a quorum: copy renewed certificates
   kontikictl cluster deploy --files-only m1 m2 m3`;
 
-export const deployCommand: Command = {
-  use: 'deploy [--files-only name...]',
-  summary: 'Makes the machines match the cluster folder, over SSH',
-  description: DEPLOY,
-  examples: DEPLOY_EXAMPLES,
-  flags: [
-    DIR,
-    { name: 'package', type: 'string', usage: 'Debian package to install (default: use the installed programs)' },
-    { name: 'dry-run', type: 'bool', usage: 'print the plan, and change nothing' },
-    { name: 'ssh-user', type: 'string', usage: 'user on the machines (default: as in your SSH configuration)' },
-    { name: 'start', type: 'strings', usage: 'stopped members to start, or `backup`' },
-    { name: 'files-only', type: 'bool', usage: 'only install and copy for the named members; needs no quorum' },
-    { name: 'allow-downtime', type: 'bool', usage: 'restart members even if the others then have no quorum' },
-    { name: 'allow-downgrade', type: 'bool', usage: 'install a package that is older than the installed one' },
-    { name: 'overwrite', type: 'bool', usage: 'replace files that were not deployed from this folder' },
-    { name: 'wait', type: 'duration', initial: 300_000, usage: 'time that a member or the backup gets to start' },
+export const clusterCommand: Command = {
+  use: 'cluster <subcommand>',
+  summary: 'Sets up a cluster with TLS and authentication',
+  group: GROUPS.additions,
+  isAddition: true,
+  commands: [
+    {
+      use: 'init <name=host>...',
+      summary: 'Writes certificates and configuration files for a new cluster',
+      description: INIT,
+      examples: 'kontikictl cluster init m1=10.0.0.1 m2=10.0.0.2 m3=10.0.0.3 --backup-machine 10.0.0.9',
+      flags: [
+        DIR,
+        VALID_FOR,
+        ...existingCa('an existing CA to use, which is copied into the folder with its key'),
+        ...BACKUP_FLAGS,
+      ],
+      check: (args) => (args.length > 0 ? undefined : 'name the members, as in m1=10.0.0.1 m2=10.0.0.2 m3=10.0.0.3'),
+      load: async () => explained((await import('./init.js')).init),
+    },
+    {
+      use: 'enable-auth',
+      summary: 'Creates the user root and enables authentication, once the members run',
+      flags: [DIR],
+      check: accepts(0),
+      load: async () => explained((await import('./enable-auth.js')).enableAuth),
+    },
+    {
+      use: 'add <name=host>',
+      summary: 'Adds a learner to the running cluster, and writes its folder',
+      flags: [DIR, VALID_FOR, CA_KEY],
+      check: accepts(1),
+      load: async () => explained((await import('./add.js')).add),
+    },
+    {
+      use: 'configure',
+      summary: "Writes the folder's settings.yml into each config.yml, and keeps the lines that you have added there",
+      flags: [DIR],
+      check: accepts(0),
+      load: async () => explained((await import('./configure.js')).configure),
+    },
+    {
+      use: 'sync',
+      summary: 'Updates the member list in the cluster folder, for example after `member remove`',
+      flags: [DIR],
+      check: accepts(0),
+      load: async () => explained((await import('./sync.js')).sync),
+    },
+    {
+      use: 'deploy [--files-only name...]',
+      summary: 'Makes the machines match the cluster folder, over SSH',
+      description: DEPLOY,
+      examples: DEPLOY_EXAMPLES,
+      flags: [
+        DIR,
+        { name: 'package', type: 'string', usage: 'Debian package to install (default: use the installed programs)' },
+        { name: 'dry-run', type: 'bool', usage: 'print the plan, and change nothing' },
+        { name: 'ssh-user', type: 'string', usage: 'user on the machines (default: as in your SSH configuration)' },
+        { name: 'start', type: 'strings', usage: 'stopped members to start, or `backup`' },
+        { name: 'files-only', type: 'bool', usage: 'only install and copy for the named members; needs no quorum' },
+        { name: 'allow-downtime', type: 'bool', usage: 'restart members even if the others then have no quorum' },
+        { name: 'allow-downgrade', type: 'bool', usage: 'install a package that is older than the installed one' },
+        { name: 'overwrite', type: 'bool', usage: 'replace files that were not deployed from this folder' },
+        { name: 'wait', type: 'duration', initial: 300_000, usage: 'time that a member or the backup gets to start' },
+      ],
+      load: async () => explained((await import('./deploy.js')).deploy),
+    },
   ],
-  load: async () => explained((await import('./deploy.js')).deploy),
 };

@@ -14,11 +14,11 @@ import type { DeployOptions, Facts, Found, Service } from '../../deploy/plan/mod
 import { type Plan, planDeployment } from '../../deploy/plan/plan.js';
 import { inspect } from '../../deploy/remote/inspect.js';
 import { RemoteShell, UnreachableError } from '../../deploy/remote/ssh.js';
-import { checkBackupFlags } from '../../deploy/run/backup-checks.js';
 import { Deployment } from '../../deploy/run/deployment.js';
 import { TunnelledCluster } from '../../deploy/run/tunnelled-cluster.js';
 import { badArguments } from '../../process/exit.js';
 import type { Host } from '../../process/host.js';
+import { checkBackupFlags } from './backup-flags.js';
 
 export const deploy: Run = async (invocation) => {
   const { flags, host } = invocation;

@@ -4,7 +4,7 @@
 import { readFile } from 'node:fs/promises';
 import { decodeSecret } from '@kontiki/daemon/flags';
 import { refuseFlags } from '../../administration/flag-values.js';
-import { BACKUP_KEY_FILE, DEPLOY_FILE, SETTINGS_FILE, VARIABLES_FILE } from '../../cluster-folder/cluster-folder.js';
+import { BACKUP_KEY_FILE, DEPLOY_FILE, SETTINGS_FILE, VARIABLES_FILE } from '../../cluster-folder/names.js';
 import { DEFAULT_SETTINGS } from '../../cluster-folder/shared-settings.js';
 import type { Flags } from '../../command-line/flag.js';
 import { deployText, parseDeploySettings, parseVariables } from '../../deploy/folder/deploy-settings.js';

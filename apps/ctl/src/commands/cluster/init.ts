@@ -1,19 +1,10 @@
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
+import { shellWord } from '@kontiki/diagnosis/shell';
 import { CONNECTION_FLAGS, lifetimeOf, refuseFlags } from '../../administration/flag-values.js';
 import { nextAuthority } from '../../administration/open-authority.js';
 import { pemOf } from '../../certificates/chain.js';
-import {
-  ADMIN,
-  BACKUP,
-  BACKUP_KEY_FILE,
-  ClusterFolder,
-  checkNewName,
-  DEPLOY_FILE,
-  SETTINGS_FILE,
-  shellWord,
-  trustedPart,
-} from '../../cluster-folder/cluster-folder.js';
+import { ClusterFolder, checkNewName, trustedPart } from '../../cluster-folder/cluster-folder.js';
 import {
   type Bootstrap,
   clientFiles,
@@ -22,6 +13,7 @@ import {
   startCommand,
 } from '../../cluster-folder/folder-files.js';
 import { applicationLifetimeMs, recordLifetimes } from '../../cluster-folder/lifetimes.js';
+import { ADMIN, BACKUP, BACKUP_KEY_FILE, DEPLOY_FILE, SETTINGS_FILE } from '../../cluster-folder/names.js';
 import { parseSettings } from '../../cluster-folder/settings-text.js';
 import { configure } from '../../cluster-folder/shared-settings.js';
 import type { Run } from '../../command-line/command.js';

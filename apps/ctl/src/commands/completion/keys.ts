@@ -1,8 +1,8 @@
 import { rpc } from '@kontiki/proto';
 import type { Invocation } from '../../command-line/command.js';
 import { prefixEnd } from '../../formats/prefix-end.js';
+import { toBytes, toText } from '../../formats/text.js';
 import type { Host, Output } from '../../process/host.js';
-import { toBytes, toText } from '../../process/text.js';
 import { Session } from '../../session/session.js';
 import { readSettings } from '../with-session.js';
 

@@ -2,8 +2,8 @@
 import { isEtcdError } from '@kontiki/client';
 import { keepAlive, unlessAborted, waitForMutex } from '@kontiki/client/internal';
 import { rpc } from '@kontiki/proto';
+import { toBytes } from '../../formats/text.js';
 import { Exit, ExitCode } from '../../process/exit.js';
-import { toBytes } from '../../process/text.js';
 import { aborted } from '../../session/aborted.js';
 import { CallError } from '../../session/call-error.js';
 import { type Connected, exitWith } from '../with-session.js';

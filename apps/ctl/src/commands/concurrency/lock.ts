@@ -1,7 +1,7 @@
 import type { Run } from '../../command-line/command.js';
+import { toText } from '../../formats/text.js';
 import { badArguments, Exit, ExitCode } from '../../process/exit.js';
 import { interruption } from '../../process/interruption.js';
-import { toText } from '../../process/text.js';
 import { withLongSession } from '../with-session.js';
 import { checkKept, hold, whileHolding } from './holding.js';
 

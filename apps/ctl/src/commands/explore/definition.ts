@@ -1,13 +1,6 @@
 import type { Command } from '../../command-line/command.js';
 import type { Flag } from '../../command-line/flag.js';
-import { backupCommand } from '../backup/definition.js';
-import { certCommand, clusterCommand } from '../cert/definition.js';
-import { deployCommand } from '../cluster/definition.js';
 import { GROUPS } from '../groups.js';
-import { kvCommand } from '../kv/definition.js';
-import { quotaCommand } from '../quota/definition.js';
-
-/* What etcd's tools do not have. */
 
 const group = GROUPS.additions;
 const REV: Flag = { name: 'rev', type: 'int', usage: 'read the keys at this revision' };
@@ -29,12 +22,7 @@ members in --endpoints, so that it can find those that have formed a separate cl
 The exit code is 1 if something needs action. --command-timeout limits the whole run, and defaults to 6s here.
 `;
 
-export const additionalCommands: readonly Command[] = [
-  backupCommand,
-  kvCommand,
-  { ...clusterCommand, commands: [...clusterCommand.commands!, deployCommand] },
-  certCommand,
-  quotaCommand,
+export const exploreCommands: readonly Command[] = [
   {
     use: 'doctor',
     summary: 'Finds what is wrong with a cluster, and says how to fix it',
@@ -67,14 +55,6 @@ export const additionalCommands: readonly Command[] = [
       { name: 'from', type: 'string', takesKey: true, usage: 'start at this key' },
     ],
     load: async () => (await import('./du.js')).du,
-  },
-  {
-    use: 'edit <key>',
-    takesKey: true,
-    summary: 'Edits a value in $EDITOR, and saves it unless another client changed the key',
-    group,
-    isAddition: true,
-    load: async () => (await import('../keys/edit.js')).edit,
   },
   {
     use: 'diff <revision> [revision]',

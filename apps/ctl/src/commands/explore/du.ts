@@ -2,8 +2,8 @@ import { kontiki } from '@kontiki/proto';
 import { toLatin1 } from '@kontiki/std';
 import type { Run } from '../../command-line/command.js';
 import { quote } from '../../formats/go/quote.js';
+import { toBytes, toText } from '../../formats/text.js';
 import { badArguments, ExitCode } from '../../process/exit.js';
-import { toBytes, toText } from '../../process/text.js';
 import { failedWith } from '../../session/error-kinds.js';
 import { exitWith, withSession } from '../with-session.js';
 

@@ -1,6 +1,6 @@
 import type { Run } from '../../command-line/command.js';
+import { forCell, toBytes, toText } from '../../formats/text.js';
 import { badArguments } from '../../process/exit.js';
-import { forCell, toBytes, toText } from '../../process/text.js';
 import { pagesOf } from '../../session/pages.js';
 import { exitWith, withSession } from '../with-session.js';
 import { KeyTree } from './key-tree.js';

@@ -1,8 +1,8 @@
 import { type DeepPartial, rpc } from '@kontiki/proto';
 import { parseInt64, toCount } from '../../formats/go/integer.js';
 import { quote, unquote } from '../../formats/go/quote.js';
+import { toBytes } from '../../formats/text.js';
 import { badArguments, Exit, ExitCode } from '../../process/exit.js';
-import { toBytes } from '../../process/text.js';
 
 const { Result, Target } = { Result: rpc.Compare_CompareResult, Target: rpc.Compare_CompareTarget };
 const RESULTS: Readonly<Record<string, rpc.Compare_CompareResult>> = {

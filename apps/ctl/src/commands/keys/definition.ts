@@ -108,3 +108,37 @@ export const leaseCommand: Command = {
     },
   ],
 };
+
+export const editCommand: Command = {
+  use: 'edit <key>',
+  takesKey: true,
+  summary: 'Edits a value in $EDITOR, and saves it unless another client changed the key',
+  group: GROUPS.additions,
+  isAddition: true,
+  load: async () => (await import('./edit.js')).edit,
+};
+
+export const makeMirrorCommand: Command = {
+  use: 'make-mirror [options] <destination>',
+  summary: 'Copies keys to another cluster and keeps the copy up to date',
+  group: GROUPS.utilities,
+  flags: [
+    { name: 'prefix', type: 'string', usage: 'only keys with this prefix' },
+    { name: 'rev', type: 'int', usage: 'start with the changes of this revision instead of a full copy' },
+    { name: 'max-txn-ops', type: 'uint', initial: 128, usage: 'maximum number of changes in one transaction' },
+    { name: 'dest-prefix', type: 'string', usage: 'prefix that replaces --prefix in the destination' },
+    { name: 'no-dest-prefix', type: 'bool', usage: 'leave out the prefix in the destination' },
+    { name: 'dest-cert', type: 'string', usage: 'as --cert, for the destination' },
+    { name: 'dest-key', type: 'string', usage: 'as --key, for the destination' },
+    { name: 'dest-cacert', type: 'string', usage: 'as --cacert, for the destination' },
+    {
+      name: 'dest-insecure-transport',
+      type: 'bool',
+      initial: true,
+      usage: 'as --insecure-transport, for the destination',
+    },
+    { name: 'dest-user', type: 'string', usage: 'as --user, for the destination' },
+    { name: 'dest-password', type: 'string', usage: 'as --password, for the destination' },
+  ],
+  load: async () => (await import('./make-mirror.js')).makeMirror,
+};

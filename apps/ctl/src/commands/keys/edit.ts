@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { rpc } from '@kontiki/proto';
 import type { Invocation, Run } from '../../command-line/command.js';
+import { toBytes } from '../../formats/text.js';
 import { badArguments, Exit, ExitCode } from '../../process/exit.js';
-import { toBytes } from '../../process/text.js';
 import { type Connected, exitWith, withSession } from '../with-session.js';
 
 const { methods } = rpc.KVDefinition;

@@ -1,9 +1,9 @@
 import type { KeyEvent } from '@kontiki/client';
 import { type DeepPartial, rpc } from '@kontiki/proto';
 import type { Invocation, Run } from '../../command-line/command.js';
+import { toBytes } from '../../formats/text.js';
 import { badArguments, Exit, ExitCode } from '../../process/exit.js';
 import type { Host } from '../../process/host.js';
-import { toBytes } from '../../process/text.js';
 import { toCallError } from '../../session/call-error.js';
 import { pagesOf } from '../../session/pages.js';
 import { Session } from '../../session/session.js';

@@ -2,9 +2,9 @@ import { type DeepPartial, rpc } from '@kontiki/proto';
 import type { Run } from '../../command-line/command.js';
 import type { Flags } from '../../command-line/flag.js';
 import { parseInt64 } from '../../formats/go/integer.js';
+import { toBytes } from '../../formats/text.js';
 import { badArguments } from '../../process/exit.js';
 import { type Input, MAX_INPUT_BYTES } from '../../process/host.js';
-import { toBytes } from '../../process/text.js';
 import { exitWith, withSession } from '../with-session.js';
 
 export const put: Run = async (invocation) => {

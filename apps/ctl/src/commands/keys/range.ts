@@ -1,7 +1,7 @@
 import type { Flags } from '../../command-line/flag.js';
 import { prefixEnd } from '../../formats/prefix-end.js';
+import { toBytes } from '../../formats/text.js';
 import { badArguments } from '../../process/exit.js';
-import { toBytes } from '../../process/text.js';
 
 export interface KeyRange {
   readonly key: Uint8Array;

@@ -1,9 +1,9 @@
 import { toLatin1 } from '@kontiki/std';
 import { EXPORT_FORMATS, exportKeys, MAX_FILE_BYTES, MAX_KEYS, TransferError } from '@kontiki/transfer';
 import type { Run } from '../../command-line/command.js';
+import { toBytes } from '../../formats/text.js';
 import { badArguments, Exit, ExitCode } from '../../process/exit.js';
 import { StatusLine } from '../../process/status-line.js';
-import { toBytes } from '../../process/text.js';
 import { exitWith, withSession } from '../with-session.js';
 import { storeOf } from './session-store.js';
 

@@ -14,12 +14,12 @@ import {
   TransferError,
 } from '@kontiki/transfer';
 import type { Run } from '../../command-line/command.js';
+import { toBytes, toText } from '../../formats/text.js';
 import { markedLines } from '../../printers/marked-lines.js';
 import { badArguments, Exit, ExitCode } from '../../process/exit.js';
 import type { Host } from '../../process/host.js';
 import { interruption } from '../../process/interruption.js';
 import { StatusLine } from '../../process/status-line.js';
-import { toBytes, toText } from '../../process/text.js';
 import { CallError } from '../../session/call-error.js';
 import { systemMessage } from '../../session/settings.js';
 import { withSession } from '../with-session.js';

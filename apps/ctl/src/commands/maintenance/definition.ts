@@ -14,7 +14,7 @@ const SNAPSHOT_EXAMPLES = `  # From the member of this machine
   # From another one, with TLS and a user
   kontikictl --endpoints=https://10.0.0.1:2379 --cacert=ca.crt --user=root:secret snapshot save backup.db`;
 
-export const clusterCommands: readonly Command[] = [
+export const maintenanceCommands: readonly Command[] = [
   {
     use: 'alarm <subcommand>',
     summary: 'Lists and disarms alarms',

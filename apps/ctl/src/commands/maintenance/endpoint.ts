@@ -1,10 +1,10 @@
 import { rpc } from '@kontiki/proto';
 import { formatDuration } from '@kontiki/std';
 import type { Invocation, Run } from '../../command-line/command.js';
+import { toBytes } from '../../formats/text.js';
 import type { EndpointHealth, EndpointResponse } from '../../printers/results.js';
 import { Exit, ExitCode } from '../../process/exit.js';
 import type { Host } from '../../process/host.js';
-import { toBytes } from '../../process/text.js';
 import { failedWith } from '../../session/error-kinds.js';
 import type { Session } from '../../session/session.js';
 import { type Prepared, prepare } from '../with-session.js';

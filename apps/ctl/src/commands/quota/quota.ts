@@ -3,8 +3,8 @@ import { kontiki } from '@kontiki/proto';
 import { equals } from '@kontiki/std';
 import type { Run } from '../../command-line/command.js';
 import type { Flags } from '../../command-line/flag.js';
+import { toBytes } from '../../formats/text.js';
 import { badArguments, ExitCode } from '../../process/exit.js';
-import { toBytes } from '../../process/text.js';
 import { failedWith } from '../../session/error-kinds.js';
 import { exitWith, withSession } from '../with-session.js';
 

@@ -3,7 +3,7 @@
  */
 import { posix } from 'node:path';
 import { parseLongDuration } from '@kontiki/daemon/flags';
-import { BACKUP, DEPLOY_FILE, VARIABLES_FILE } from '../../cluster-folder/cluster-folder.js';
+import { BACKUP, DEPLOY_FILE, VARIABLES_FILE } from '../../cluster-folder/names.js';
 import { parseSettings, unquoted } from '../../cluster-folder/settings-text.js';
 import { parseHost } from '../../formats/member-address.js';
 import { BACKUP_HOME, MEMBER_HOME } from '../plan/model.js';

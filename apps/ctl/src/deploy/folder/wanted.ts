@@ -7,13 +7,8 @@ import { readdir, readFile, stat } from 'node:fs/promises';
 import { join, posix, resolve, sep } from 'node:path';
 import { decodeText } from '@kontiki/daemon/flags';
 import { commonNameOf, readCertificates } from '@kontiki/daemon/tls';
-import {
-  BACKUP,
-  type ClusterFolder,
-  DEPLOY_FILE,
-  DEPLOYMENTS_FILE,
-  type Holder,
-} from '../../cluster-folder/cluster-folder.js';
+import type { ClusterFolder, Holder } from '../../cluster-folder/cluster-folder.js';
+import { BACKUP, DEPLOY_FILE, DEPLOYMENTS_FILE } from '../../cluster-folder/names.js';
 import { configuredTexts } from '../../cluster-folder/shared-settings.js';
 import { replaceFile } from '../../files/durable-files.js';
 import { readEditedFile } from '../../files/edited-file.js';

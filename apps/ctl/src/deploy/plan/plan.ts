@@ -2,7 +2,7 @@
  * Decides what a deployment does. The plan depends only on the folder and on what was found, so the next run finishes
  * one that was interrupted.
  */
-import { DEPLOY_FILE } from '../../cluster-folder/cluster-folder.js';
+import { DEPLOY_FILE } from '../../cluster-folder/names.js';
 import { changedFiles, needsRestart } from './files.js';
 import { mayBootstrap, withoutBootstrap } from './member-config.js';
 import {

@@ -2,8 +2,9 @@
  * The reasons for which a deployment changes nothing. Each sentence names its remedy.
  */
 import { posix } from 'node:path';
+import { shellWord } from '@kontiki/diagnosis/shell';
 import { isSameAuthority } from '../../certificates/chain.js';
-import { DEPLOY_FILE, SETTINGS_FILE, shellWord } from '../../cluster-folder/cluster-folder.js';
+import { DEPLOY_FILE, SETTINGS_FILE } from '../../cluster-folder/names.js';
 import { certificatesIn, unknownFiles } from './files.js';
 import { differences, forcesNewCluster, identityChanges, mayBootstrap, settingOf } from './member-config.js';
 import { BACKUP_VARIABLES, configOf, configPathOf, MEMBER_HOME } from './model.js';

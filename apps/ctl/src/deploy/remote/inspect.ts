@@ -2,7 +2,7 @@
  * Reads what a machine has of one service. It changes nothing.
  */
 import { metadataOfSegment } from '@kontiki/datadir';
-import { shellWord } from '../../cluster-folder/cluster-folder.js';
+import { shellWord } from '@kontiki/diagnosis/shell';
 import { parseSettings } from '../../cluster-folder/settings-text.js';
 import {
   configPathOf,

@@ -1,7 +1,7 @@
 /*
  * The changes that a deployment makes on a machine. Each can be repeated.
  */
-import { shellWord } from '../../cluster-folder/cluster-folder.js';
+import { shellWord } from '@kontiki/diagnosis/shell';
 import { BACKUP_HOME, BACKUP_VARIABLES, type DeployRecord, MEMBER_HOME, type Service, UNITS } from '../plan/model.js';
 import { MEMBER_VARIABLES, RECORD_FORMAT, RECORDS } from './inspect.js';
 import type { RemoteShell } from './ssh.js';

@@ -4,7 +4,7 @@
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import type { Socket } from 'node:net';
-import { shellWord } from '../../cluster-folder/cluster-folder.js';
+import { shellWord } from '@kontiki/diagnosis/shell';
 
 /** Ends whatever the user's start-up files print. */
 const READY = 'kontiki-ready';

@@ -1,30 +1,19 @@
 /*
- * A deployment's checks of the backup: its flags are valid, it records, and the operator's key opens its files.
+ * A deployment's checks of the backup: it records, and the operator's key opens its files.
  */
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { decodeSecret } from '@kontiki/daemon/flags';
+import { shellWord } from '@kontiki/diagnosis/shell';
 import { ageDecryptor } from '../../backup/storage/age.js';
-import { BACKUP_KEY_FILE, type ClusterFolder, DEPLOY_FILE, shellWord } from '../../cluster-folder/cluster-folder.js';
-import { nameOf } from '../../command-line/command.js';
-import { Flags } from '../../command-line/flag.js';
-import { parseArguments } from '../../command-line/parse.js';
-import { backupCommand } from '../../commands/backup/definition.js';
-import { GLOBAL_FLAGS } from '../../commands/global-flags.js';
+import type { ClusterFolder } from '../../cluster-folder/cluster-folder.js';
+import { BACKUP_KEY_FILE } from '../../cluster-folder/names.js';
 import { type BackupCommand, type BackupSettings, isBucket } from '../folder/deploy-settings.js';
 import { AS_SERVICE } from '../remote/machine.js';
 import type { RemoteShell } from '../remote/ssh.js';
 
 /** More than the header and the first authenticated chunk of an age file. */
 const FRONT_BYTES = 256 * 1024;
-
-/** A flag that the service does not know would stop a working backup. @throws Error */
-export function checkBackupFlags(folder: ClusterFolder, { serviceFlags }: BackupCommand): void {
-  const run = backupCommand.commands!.find((command) => nameOf(command) === 'run')!;
-  const parsed = parseArguments(serviceFlags, new Flags([...GLOBAL_FLAGS, ...run.flags!]));
-  if (!('problem' in parsed)) return;
-  throw new Error(`${folder.at(DEPLOY_FILE)} cannot be used: ${parsed.problem}. Correct backup-flags`);
-}
 
 /** Whether the service has recorded a restore point since then, by the clock of its machine. */
 export async function hasRecorded(

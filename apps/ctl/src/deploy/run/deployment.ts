@@ -5,8 +5,8 @@
 import { enableAuthentication } from '../../administration/enable-authentication.js';
 import type { ClusterFolder } from '../../cluster-folder/cluster-folder.js';
 import type { Invocation } from '../../command-line/command.js';
-import { saveSnapshotFile } from '../../commands/maintenance/snapshot-save.js';
 import { replaceFile } from '../../files/durable-files.js';
+import { saveSnapshotFile } from '../../snapshot/download.js';
 import type { FolderContents } from '../folder/wanted.js';
 import { SNAPSHOT_FILE } from '../plan/describe.js';
 import {

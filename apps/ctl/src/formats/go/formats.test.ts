@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { anyText } from '../../../test/any-text.js';
-import { toText } from '../../process/text.js';
+import { toText } from '../text.js';
 import { parseInt64, parseUint64 } from './integer.js';
 import { omitEmpty, writeGoJson } from './json.js';
 import { quote, unquote } from './quote.js';

@@ -1,4 +1,4 @@
-import { asBuffer } from '../../process/text.js';
+import { asBuffer } from '../text.js';
 
 /** What Go's `encoding/json` is given. Bytes become base64. A field that is undefined is left out. */
 export type GoValue =

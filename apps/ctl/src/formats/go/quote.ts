@@ -1,4 +1,4 @@
-import { codePointOf, loneByte, sequenceLength, toText } from '../../process/text.js';
+import { codePointOf, loneByte, sequenceLength, toText } from '../text.js';
 
 const ESCAPES: Readonly<Record<string, string>> = {
   '\x07': '\\a',

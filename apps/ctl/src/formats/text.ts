@@ -3,8 +3,6 @@
  * U+DC80 to U+DCFF, so that nothing is lost on the way from a command line to a server and back.
  */
 
-import type { Output } from './host.js';
-
 const LONE_BYTE = 0xdc00;
 const LONE_SURROGATE = /\p{Surrogate}/u;
 /** With `u`, which leaves the halves of a pair together. */
@@ -23,12 +21,6 @@ export function toBytes(text: string): Uint8Array {
 /** The same memory, with the methods of a Buffer. */
 export function asBuffer(bytes: Uint8Array): Buffer {
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
-}
-
-/** Prints a key or a value: as it is for a program, and for a terminal as text, which cannot control it. */
-export function writeStored(output: Output, bytes: Uint8Array): void {
-  if (output.isTerminal) output.write(toText(bytes));
-  else output.writeBytes(bytes);
 }
 
 /** The byte that a lone surrogate stands for; undefined for every other character. */
