@@ -14,7 +14,9 @@ import { insertBefore, withRevocationChecks } from './leaked-credential-checks.j
 /** It only ends a guide that hangs: on a busy machine, a guide takes several times as long as usual. */
 const timeoutMs = 560_000;
 /** Their commands need Kubernetes or Docker. The `chart-…` scenarios of tools/compat and image.test.ts cover them. */
-const WITHOUT_COMMANDS = ['recover-with-helm.md', 'deploy.md'];
+const NEED_CONTAINERS = ['recover-with-helm.md', 'deploy.md'];
+/** The commands that undo a change name revisions, which differ in each run. The tests of apps/ctl cover them. */
+const WITHOUT_COMMANDS = [...NEED_CONTAINERS, 'undo-a-change.md'];
 /** It is run as the beginning of another guide, which saves starting a cluster. */
 const SET_UP = 'set-up-a-cluster.md';
 /** Rarer procedures. Guides that recover data or control access are part of every run. */
