@@ -42,8 +42,6 @@ export interface Arguments {
   readonly profileFile?: string;
   readonly profileFollower: boolean;
   readonly clients: boolean;
-  /** A load stands for its volumes. */
-  readonly steps?: true | Load;
 }
 
 /** The options from commander, before the defaults that depend on `--quick`. */
@@ -133,19 +131,18 @@ function command(): Command {
       new Option(
         '--baseline <path>',
         'the main.js of another build of Kontiki, which runs alternately with this one',
-      ).conflicts(['save', 'profile', 'clients', 'steps']),
+      ).conflicts(['save', 'profile', 'clients']),
     )
     .addOption(
       new Option('--turns <n>', 'keep all servers of a run up, and split its --seconds into so many turns for each')
         .argParser(count)
-        .conflicts(['profile', 'clients', 'steps']),
+        .conflicts(['profile', 'clients']),
     )
     .addOption(
       new Option('--grpc-js', 'run Kontiki with --grpc-engine=grpc-js as well').conflicts([
         'save',
         'profile',
         'clients',
-        'steps',
       ]),
     )
     .addOption(
@@ -153,7 +150,6 @@ function command(): Command {
         'save',
         'profile',
         'clients',
-        'steps',
       ]),
     )
     .option('--node <options>', "NODE_OPTIONS for Kontiki, as '--max-semi-space-size=64'")
@@ -172,11 +168,6 @@ function command(): Command {
       new Option('--clients', "instead: our client beside etcd3's, on one server")
         .default(false)
         .conflicts(['only', 'servers', 'save', 'etcd', 'nodeVersion', 'profile']),
-    )
-    .addOption(
-      new Option('--steps [load]', "instead: the way of single puts through three members, on that load's volumes")
-        .argParser(loadNamed)
-        .conflicts(['only', 'servers', 'runs', 'etcd', 'nodeVersion', 'profile', 'clients', 'save']),
     )
     .option('--profile-follower', 'with --profile of a cluster: profile a follower instead of the leader', false);
 }

@@ -5,7 +5,6 @@ import { ctlGet } from './loads/ctl-get.js';
 import { emptyMember } from './loads/empty-member.js';
 import { everyday } from './loads/everyday.js';
 import { failOver } from './loads/fail-over.js';
-import { fanOut } from './loads/fan-out.js';
 import { h2loadLoad } from './loads/h2load-load.js';
 import { KUBERNETES_CLUSTERS, kubernetesTraffic } from './loads/kubernetes-traffic.js';
 import { largeStore } from './loads/large-store.js';
@@ -61,7 +60,6 @@ export const loads: readonly Load[] = [
     setup: { members: 3, target: 'follower' },
   }),
   watch,
-  fanOut,
   emptyMember,
   largeStore,
   stalls,

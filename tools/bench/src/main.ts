@@ -19,8 +19,6 @@ import { profileText } from './profile/text.js';
 import { type Report, reportText, saveReport } from './report/report.js';
 import { baselineOf } from './report/summary.js';
 import { plain } from './report/table.js';
-import { stepsText } from './steps/text.js';
-import { tracePuts } from './steps/trace-puts.js';
 import { estimateMinutes, MAX_SUITE_MINUTES } from './suites.js';
 import { sweep } from './sweep/sweep.js';
 import { compareInTurns } from './turns.js';
@@ -40,7 +38,7 @@ try {
 
 async function main(options: Arguments): Promise<number> {
   const lacks = missing(
-    options.profile === undefined && !options.clients && !options.steps ? options.servers : ['kontiki'],
+    options.profile === undefined && !options.clients ? options.servers : ['kontiki'],
     options.etcd,
   );
   if (lacks.length > 0) {
@@ -60,8 +58,7 @@ async function main(options: Arguments): Promise<number> {
     kills,
     gigabytes,
   };
-  const traced = typeof options.steps === 'object' ? [options.steps] : [];
-  const wanted = profile ? [profile] : options.steps || options.clients ? traced : options.only;
+  const wanted = profile ? [profile] : options.clients ? [] : options.only;
   const skipped = new Map(wanted.flatMap((load) => lackOf(load, shape).map((lack) => [load, lack] as const)));
   const only = wanted.filter((load) => !skipped.has(load));
   const isHopeless = skipped.size > 0 && (only.length === 0 || options.save);
@@ -82,11 +79,6 @@ async function main(options: Arguments): Promise<number> {
   }
   if (options.clients) {
     console.log(plain(await compareClients({ runs, seconds, warmUpSeconds: warmUp }, path)));
-    return 0;
-  }
-  if (options.steps) {
-    const timelines = await tracePuts(kontiki, shape, scratch, only[0]?.setup?.volume);
-    console.log(stepsText(timelines));
     return 0;
   }
   const machine = describeMachine(version, etcd);

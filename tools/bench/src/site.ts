@@ -37,8 +37,6 @@ export class Site {
   readonly members: ServerProcess[] = [];
   /** In the order of the members, as is the next. */
   readonly volumes: Volume[] = [];
-  /** The ports that other members connect to. */
-  readonly dialedPorts: number[] = [];
   /** Where each member serves the JSON gateway. */
   readonly httpUrls: string[] = [];
   readonly #links: DelayedLink[] = [];
@@ -61,8 +59,8 @@ export class Site {
       const [name, directory] = [`m${i + 1}`, join(this.#directory, `m${i + 1}`)];
       const [clientPort, peerPort, httpPort] = (await freePorts(3)) as [number, number, number];
       if (roundTripMs !== undefined) this.#links.push(await openDelayedLink(peerPort, roundTripMs));
-      this.dialedPorts.push(this.#links[i]?.port ?? peerPort);
-      const advertisedPeerUrl = `${options.peerTls ? 'https' : 'http'}://127.0.0.1:${this.dialedPorts[i]}`;
+      const dialedPort = this.#links[i]?.port ?? peerPort;
+      const advertisedPeerUrl = `${options.peerTls ? 'https' : 'http'}://127.0.0.1:${dialedPort}`;
       peers.push(`${name}=${advertisedPeerUrl}`);
       const flags = [...(options.flags ?? [])];
       // Without a port for HTTP, etcd serves gRPC over TLS through Go's HTTP server, at a fraction of its speed.

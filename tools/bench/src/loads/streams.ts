@@ -13,7 +13,7 @@ export const watch: Load = {
     await fillKeySpace(server);
     const target = { url: server.url, tls: server.tls };
     const options = { target, watchers: WATCHERS, connections: 20, inFlight: 100 };
-    const client = await StreamClient.open({ kind: 'watch', options });
+    const client = await StreamClient.open(options);
     try {
       await client.run(shape.warmUpSeconds);
     } catch (error) {

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
 import { cpuSecondsOf } from '../process-usage.js';
 import type { Answer, Said } from './client-process.js';
-import type { Order, Ran } from './job.js';
+import type { Ran, WatchOptions } from './job.js';
 
 /** The client for stream loads, in a separate process. */
 export class StreamClient {
@@ -14,10 +14,10 @@ export class StreamClient {
   }
 
   /** Starts it and waits until all its streams are open. @throws Error if that fails */
-  static async open(order: Order): Promise<StreamClient> {
+  static async open(options: WatchOptions): Promise<StreamClient> {
     const child = fork(fileURLToPath(new URL('./client-process.ts', import.meta.url)), { execArgv: process.execArgv });
     const client = new StreamClient(child);
-    await client.#say({ order });
+    await client.#say({ options });
     return client;
   }
 

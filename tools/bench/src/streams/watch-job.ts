@@ -1,5 +1,5 @@
 import { KEY_SPACE, keyOf, randomKey } from '../key-space.js';
-import type { Job, Ran, WatchOptions } from './job.js';
+import type { Ran, WatchOptions } from './job.js';
 import { Puts } from './puts.js';
 import { type Watched, Watchers } from './watchers.js';
 
@@ -14,7 +14,7 @@ const EVERYTHING: Watched = { key: keyOf(0), rangeEnd: keyOf(KEY_SPACE) };
  * A put is in flight until all watchers have its event; only then the next one begins. So delivery is the limit, and
  * no watcher falls behind.
  */
-export class WatchJob implements Job {
+export class WatchJob {
   readonly #options: WatchOptions;
   #puts!: Puts;
   readonly #watchers: Watchers[] = [];
