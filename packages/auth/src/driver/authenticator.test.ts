@@ -179,6 +179,18 @@ describe('a repeated wrong password', () => {
     expect([await logIn('ann', 'next'), await logIn('bob', 'next')]).toEqual(['ok', 'ok']);
   });
 
+  it('is forgotten when it has become valid, so that it is a new guess after the next change', async () => {
+    const { state, authenticator } = await setup();
+    const refusalOf = (password: string): Promise<unknown> =>
+      authenticator.authenticate('ann', password, 'a').catch(String);
+    const ofNewGuess = await refusalOf('next');
+    expect(await refusalOf('next')).not.toBe(ofNewGuess);
+    state.changePassword('ann', '0:next');
+    await authenticator.authenticate('ann', 'next', 'a');
+    state.changePassword('ann', '0:other');
+    expect(await refusalOf('next')).toBe(ofNewGuess);
+  });
+
   it('takes the same work for every user, whichever of them has changed', async () => {
     const { state, logIn, verify } = await setupLogins();
     for (const change of [() => state.addRole('guest'), () => state.changePassword('ann', '0:new')]) {

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
-import { noopLogger } from '@kontiki/std';
+import { Deferred, noopLogger } from '@kontiki/std';
 import { ManualClock } from '@kontiki/std/testing';
 import { expect, it, onTestFinished } from 'vitest';
 import { parseUrls } from '../flags/urls.js';
@@ -22,8 +22,15 @@ async function get(socket: Socket, ...paths: string[]): Promise<string> {
 async function serve(maxConnections: number) {
   const clock = new ManualClock();
   const idle = new IdleConnections(clock);
+  const [started, finished] = [new Deferred<void>(), new Deferred<void>()];
+  const slow: HttpHandler = async () => {
+    started.resolve();
+    await finished.promise;
+    return textResponse(200, 'late');
+  };
   const routes = new Map<string, HttpHandler>([
     ['/hello', () => textResponse(200, 'hello')],
+    ['/slow', slow],
     ['/endless', () => new Promise(() => {})],
   ]);
   const http = new HttpServer({ routes, access: undefined, idle, clock, logger: noopLogger });
@@ -36,7 +43,7 @@ async function serve(maxConnections: number) {
     await Promise.all([mux.close(0), http.close(0), clock.advance(1)]);
   });
   const dial = (): Socket => connect(Number(new URL(mux.urls[0]!).port), '127.0.0.1').resume();
-  return { clock, queue, dial };
+  return { clock, idle, queue, dial, started, finished };
 }
 
 it('an idle connection stays open until a new one needs its descriptor', async () => {
@@ -62,5 +69,17 @@ it('an idle connection is closed when a new one lacks memory', async () => {
   const response = get(dial(), '/hello');
   await once(first, 'close');
   await clock.advance(1000);
+  expect(await response).toContain('200 OK');
+});
+
+it('a connection that is used again is not idle until that request is answered', async () => {
+  const { clock, idle, dial, started, finished } = await serve(10);
+  const socket = dial();
+  await get(socket, '/hello');
+  const response = get(socket, '/slow');
+  await started.promise;
+  await clock.advance(HOUR_MS);
+  expect(idle.closeOldest()).toBe(0);
+  finished.resolve();
   expect(await response).toContain('200 OK');
 });
