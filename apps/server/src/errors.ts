@@ -16,6 +16,9 @@ export class AppliedOverQuotaError extends ServerError {
   }
 }
 
+/** A write would exceed the quota of a prefix. */
+export class PrefixQuotaError extends RpcError {}
+
 /** With this code clients try another member. */
 export function filesLostError(): RpcError {
   return new RpcError(

@@ -37,8 +37,19 @@ export type AuthErrorCode =
   | 'OLD_REVISION'
   | 'DENIED';
 
+/** Tells errors with the same code apart, for the server's log. It is not public. */
+type AuthErrorReason =
+  | 'repeated-password'
+  | 'logins-throttled'
+  | 'too-many-pending-logins'
+  | 'other-signing-key'
+  | 'other-sign-method'
+  | 'no-private-key';
+
 export class AuthError extends Error {
   override readonly name = 'AuthError';
+  /** @internal */
+  declare readonly reason?: AuthErrorReason;
 
   constructor(
     readonly code: AuthErrorCode,
@@ -47,4 +58,8 @@ export class AuthError extends Error {
   ) {
     super(message, options);
   }
+}
+
+export function withReason(reason: AuthErrorReason, error: AuthError): AuthError {
+  return Object.defineProperty(error, 'reason', { value: reason });
 }

@@ -1,3 +1,4 @@
+import { withReason } from '@kontiki/daemon/log';
 import type { Clock, Counter, Gauge, Logger } from '@kontiki/std';
 
 export interface LinkStatusOptions {
@@ -44,6 +45,6 @@ export class LinkStatus {
     this.#sinceMs = undefined;
     active.set(0);
     disconnected.add();
-    logger.warn('peer became inactive', { 'peer-id': peer, error: reason });
+    logger.warn('peer became inactive', withReason('peer-disconnected', { 'peer-id': peer, error: reason }));
   }
 }

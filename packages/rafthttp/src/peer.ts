@@ -1,5 +1,6 @@
 import type { Agent, IncomingHttpHeaders } from 'node:http';
 import { hexId } from '@kontiki/cluster';
+import { withReason } from '@kontiki/daemon/log';
 import type { AppendMessage, Message } from '@kontiki/raft';
 import type { PeerContext } from './context.js';
 import { peerUrls, UrlPicker } from './dial.js';
@@ -151,10 +152,13 @@ export class Peer {
     const nowMs = clock.monotonic();
     if (nowMs - this.#warnedMs < WARNING_INTERVAL_MS) return;
     this.#warnedMs = nowMs;
-    logger.warn('dropped messages to remote peer: the queue is full', {
-      'remote-peer-id': hexId(this.id),
-      'message-type': message.type,
-    });
+    logger.warn(
+      'dropped messages to remote peer: the queue is full',
+      withReason('peer-unavailable', {
+        'remote-peer-id': hexId(this.id),
+        'message-type': message.type,
+      }),
+    );
   }
 
   #parseUrls(urls: readonly string[]): ReturnType<typeof peerUrls> {

@@ -1,6 +1,7 @@
 import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:http';
 import { hexId } from '@kontiki/cluster';
 import { type HttpResponse, NOT_FOUND, textResponse } from '@kontiki/daemon/http';
+import { withReason } from '@kontiki/daemon/log';
 import type { PeerContext } from './context.js';
 import { type EndlessResponse, endlessResponse } from './endless-response.js';
 import { PeerError } from './errors.js';
@@ -131,7 +132,10 @@ export class PeerServer {
     } catch (error) {
       if (!(error instanceof PeerError)) throw error;
       metrics.receivedFailures(remote).add();
-      logger.warn('failed to read a raft message', { 'remote-peer-id': remote, error: error.message });
+      logger.warn(
+        'failed to read a raft message',
+        withReason('peer-unavailable', { 'remote-peer-id': remote, error: error.message }),
+      );
       return textResponse(400, 'error unmarshalling raft message');
     } finally {
       this.#incoming.delete(request);
@@ -200,14 +204,17 @@ export class PeerServer {
     if (id === undefined) return reject(404, 'invalid from');
     const about = { 'remote-peer-id': hexId(id) };
     if (events.isRemoved(id)) {
-      logger.warn('rejected stream from remote peer because it was removed', about);
+      logger.warn(
+        'rejected stream from remote peer because it was removed',
+        withReason('peer-unavailable', { ...about }),
+      );
       return reject(410, 'removed member');
     }
     if (!this.#peers.has(id)) {
       // The sender may have joined after the last entry that this member has applied, and may even be the leader.
       const sender = parseSenderInfo(request.headers);
       if (sender?.id === id) this.#peers.onSender(sender);
-      logger.warn('failed to find remote peer in cluster', about);
+      logger.warn('failed to find remote peer in cluster', withReason('peer-unavailable', { ...about }));
       return reject(404, 'error sender not found');
     }
     if (request.headers['x-raft-to'] !== hexId(identity.memberId)) {

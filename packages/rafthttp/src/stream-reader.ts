@@ -1,5 +1,6 @@
 import { hexId } from '@kontiki/cluster';
 import type { EndpointUrl } from '@kontiki/daemon/flags';
+import { withReason } from '@kontiki/daemon/log';
 import type { Message } from '@kontiki/raft';
 import { backoffMs, messageOf, type Timer } from '@kontiki/std';
 import type { PeerContext } from './context.js';
@@ -249,11 +250,14 @@ export class StreamReader {
     if (reason === this.#lastWarning && nowMs - this.#warnedMs < WARNING_INTERVAL_MS) return;
     this.#lastWarning = reason;
     this.#warnedMs = nowMs;
-    logger.warn('problem with the stream from a remote peer', {
-      stream: this.#options.kind,
-      'remote-peer-id': hexId(this.#options.peer),
-      error: reason,
-    });
+    logger.warn(
+      'problem with the stream from a remote peer',
+      withReason('no-peer-stream', {
+        stream: this.#options.kind,
+        'remote-peer-id': hexId(this.#options.peer),
+        error: reason,
+      }),
+    );
   }
 }
 

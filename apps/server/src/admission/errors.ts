@@ -1,6 +1,7 @@
 import { AT_MEMORY_BUDGET, RpcError } from '@kontiki/daemon/grpc';
 import { errors } from '@kontiki/proto';
 import { fromLatin1 } from '@kontiki/std';
+import { PrefixQuotaError } from '../errors.js';
 import type { Holding } from '../memory/holdings.js';
 
 /** Records that a request is refused, and returns its error. The request has changed nothing. */
@@ -29,7 +30,7 @@ export function tooManyCopies(maxBytes: number): RpcError {
 
 /** Clients recognize the beginning of the text. It omits the usage, which the caller may have no permission to read. */
 export function overQuota(prefix: string, limit: number, unit: 'keys' | 'bytes'): RpcError {
-  return new RpcError(
+  return new PrefixQuotaError(
     errors.GrpcCode.FailedPrecondition,
     `prefix quota exceeded: ${quotePrefix(prefix)} is limited to ${limit} ${unit}: ` +
       `delete keys under this prefix, or have root raise --max-${unit} with "kontikictl quota set"`,

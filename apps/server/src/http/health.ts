@@ -6,6 +6,7 @@ import {
   TEXT,
   textResponse,
 } from '@kontiki/daemon/http';
+import { withReason } from '@kontiki/daemon/log';
 import { type Logger, messageOf } from '@kontiki/std';
 import type { HealthMetrics } from '../observability/server-metrics.js';
 import type { TroubleKind } from '../observability/trouble.js';
@@ -127,8 +128,8 @@ async function health(
     return { status: 200, headers: { 'Content-Type': TEXT }, body };
   }
   metrics.failure.add();
-  logger.warn(problem.message, problem.fields);
-  logger.warn('/health error', { output: body, 'status-code': 503 });
+  logger.warn(problem.message, withReason('not-serving', { ...problem.fields }));
+  logger.warn('/health error', withReason('not-serving', { output: body, 'status-code': 503 }));
   return textResponse(503, body);
 }
 
@@ -211,7 +212,10 @@ async function runChecks(
   }
   const lines = results.map(({ line }) => line).join('');
   if (results.some(({ problem }) => problem !== undefined)) {
-    logger.error('Health check error', { path: request.path, reason: lines, 'status-code': 503 });
+    logger.error(
+      'Health check error',
+      withReason('not-serving', { path: request.path, reason: lines, 'status-code': 503 }),
+    );
     return textResponse(503, lines);
   }
   return textResponse(200, `${request.query.has('verbose') ? lines : ''}ok`);

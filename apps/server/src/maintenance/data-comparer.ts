@@ -1,4 +1,5 @@
 import { hexId } from '@kontiki/cluster';
+import { withReason } from '@kontiki/daemon/log';
 import { MvccError } from '@kontiki/mvcc';
 import type { Clock, Logger } from '@kontiki/std';
 import { compareHashes, type HashComparison, type MemberHash } from './compare-hashes.js';
@@ -130,7 +131,7 @@ export class DataComparer {
       } catch (error) {
         // A member that is down, slow, or has compacted that revision is not corrupt.
         const fields = { 'remote-member-id': hexId(id), revision, error: String(error) };
-        return isLast && logger.warn('cannot compare data with a member', fields);
+        return isLast && logger.warn('cannot compare data with a member', withReason('peer-unavailable', fields));
       }
     };
     await Promise.all(ids.map(request));

@@ -5,9 +5,11 @@
  * authentication is enabled, every member rejects such entries when it applies them. So a late or repeated one cannot
  * replace a password, and neither concurrent members nor a restart need any stored progress.
  */
+
 import { AuthError } from '@kontiki/auth';
 import { PASSWORD_BYTES_MAX } from '@kontiki/auth/node';
 import { readPasswordFile } from '@kontiki/daemon/flags';
+import { withReason } from '@kontiki/daemon/log';
 import type { Request } from '@kontiki/rules';
 import { type Backoff, type Clock, type Logger, messageOf, type Random, retry } from '@kontiki/std';
 import type { AuthOptions } from '../config/options.js';
@@ -59,6 +61,7 @@ export async function ensureAuthEnabled(options: InitialRootOptions): Promise<vo
       logger.warn(
         `authentication is disabled: enabling it with root's password from ${FLAG}. ` +
           'To keep it disabled after `auth disable`, start all members without this flag',
+        withReason('not-serving', {}),
       );
     }
     wasDisabled = true;
@@ -68,7 +71,7 @@ export async function ensureAuthEnabled(options: InitialRootOptions): Promise<vo
     // An AuthError means that another member took a step first.
     if (error instanceof AuthError || messageOf(error) === reported) return;
     reported = messageOf(error);
-    logger.warn(`failed to apply ${FLAG}; retrying`, { error: reported });
+    logger.warn(`failed to apply ${FLAG}; retrying`, withReason('not-serving', { error: reported }));
   };
   try {
     await retry(attempt, { clock, random, backoff: BACKOFF, signal, onFailure });

@@ -1,4 +1,5 @@
 import { NOT_SERVING_YET } from '@kontiki/daemon/grpc';
+import { withReason } from '@kontiki/daemon/log';
 import { Deferred, type Logger } from '@kontiki/std';
 
 /** What a member waits for in each state in which it serves no clients. */
@@ -152,15 +153,21 @@ export class ClientGate {
     if (state === 'serving') {
       this.#logged = undefined;
       if (before !== state && !facts.hasCaughtUp)
-        this.#logger.warn('timed out waiting for the cluster to be ready; clients are served anyway');
+        this.#logger.warn(
+          'timed out waiting for the cluster to be ready; clients are served anyway',
+          withReason('not-serving', {}),
+        );
     } else if (facts.uptimeMs >= CLUSTER_WAIT_MS && state !== this.#logged) {
       this.#logged = state;
       const hasLeader = facts.leaderlessMs === undefined;
-      this.#logger.warn('this member does not serve clients yet', {
-        state,
-        reason: WAITING_FOR[state],
-        'has-leader': hasLeader,
-      });
+      this.#logger.warn(
+        'this member does not serve clients yet',
+        withReason('not-serving', {
+          state,
+          reason: WAITING_FOR[state],
+          'has-leader': hasLeader,
+        }),
+      );
     }
   }
 }

@@ -1,4 +1,5 @@
 import { hexId, type MinorVersion, parseMinorVersion } from '@kontiki/cluster';
+import { withReason } from '@kontiki/daemon/log';
 import type { Logger } from '@kontiki/std';
 
 export interface MemberVersionsOptions {
@@ -33,7 +34,10 @@ export class MemberVersions {
         } catch (error) {
           unavailable.add(id);
           if (!this.#unavailable.has(id)) {
-            logger.warn('cannot tell the version of a member', { 'remote-member-id': hexId(id), error: String(error) });
+            logger.warn(
+              'cannot tell the version of a member',
+              withReason('peer-unavailable', { 'remote-member-id': hexId(id), error: String(error) }),
+            );
           }
           return undefined;
         }

@@ -1,4 +1,5 @@
 import { hexId, type Member, type Membership } from '@kontiki/cluster';
+import { withReason } from '@kontiki/daemon/log';
 import { type Backoff, type Clock, type Logger, type Random, retry } from '@kontiki/std';
 
 export interface MemberAttributes {
@@ -40,7 +41,10 @@ export async function publishMember(options: PublicationOptions): Promise<void> 
         // Repeated several times a second, so each error is logged once.
         if (String(error) === reported) return;
         reported = String(error);
-        logger.warn('failed to publish local member to cluster through raft', { error: reported });
+        logger.warn(
+          'failed to publish local member to cluster through raft',
+          withReason('not-serving', { error: reported }),
+        );
       },
     });
     logger.info('published local member to cluster through raft', {

@@ -1,7 +1,8 @@
+import { withReason } from '@kontiki/daemon/log';
 import { ManualClock } from '@kontiki/std/testing';
 import { beforeEach, expect, it } from 'vitest';
 import { RecentWarnings } from './recent-warnings.js';
-import { type MemberCondition, peerErrorsOf, withStates } from './warning-states.js';
+import { type MemberCondition, peerErrorsOf, type ReportedWarning, withStates } from './warning-states.js';
 
 const clock = new ManualClock();
 let warnings: RecentWarnings;
@@ -52,7 +53,7 @@ it.each([
   ['the connection is older', 1, 3_600_000, undefined],
   ['the link keeps failing', 20, 30_000, undefined],
 ])('judges a warning about a link if %s', (_, count, connectedMs, state) => {
-  for (let i = 0; i < count; i++) warnings.record('peer became inactive', { 'peer-id': 'a' });
+  for (let i = 0; i < count; i++) warnings.record('lost', withReason('peer-disconnected', { 'peer-id': 'a' }));
   clock.advanceSync(60_000);
   const now: MemberCondition = {
     ...{ isServing: true, hasAlarm: false, hasInvalidCertificateFiles: false, trouble: [] },
@@ -63,6 +64,23 @@ it.each([
 });
 
 it('names the kinds of error with peers, without addresses', () => {
-  warnings.record('problem with the stream from a remote peer', { error: 'getaddrinfo ENOTFOUND db.internal' });
+  warnings.record('no stream', withReason('no-peer-stream', { error: 'getaddrinfo ENOTFOUND db.internal' }));
   expect(peerErrorsOf(warnings.list())).toEqual(['outgoing: ENOTFOUND']);
+});
+
+it('judges a warning by its reason, which is not reported', () => {
+  warnings.record('starting', withReason('not-serving', {}));
+  warnings.record('bad files', withReason('invalid-certificate-files', {}));
+  const states = (isHealthy: boolean): readonly ReportedWarning[] =>
+    withStates(warnings.list(), {
+      isServing: isHealthy,
+      hasAlarm: false,
+      hasInvalidCertificateFiles: !isHealthy,
+      trouble: [],
+      connectedMs: new Map(),
+      peerHasProblem: () => undefined,
+    });
+  expect(states(false).map(({ state }) => state)).toEqual([undefined, undefined]);
+  expect(states(true).map(({ state }) => state)).toEqual(['ended', 'ended']);
+  expect(JSON.stringify(states(true))).not.toMatch(/not-serving|invalid-certificate-files/);
 });

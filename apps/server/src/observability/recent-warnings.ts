@@ -1,3 +1,4 @@
+import { reasonOf, withReason } from '@kontiki/daemon/log';
 import type { Clock, LogFields } from '@kontiki/std';
 import { reportedFields, reportedText } from './warning-text.js';
 
@@ -10,7 +11,7 @@ const SUBJECTS: readonly string[] = ['remote-peer-id', 'peer-id', 'remote-member
 
 export interface RecentWarning {
   readonly message: string;
-  /** Of the latest occurrence. */
+  /** The fields of the latest occurrence, with its `WarningReason` attached. */
   readonly fields: Readonly<Record<string, string>>;
   readonly count: number;
   /** Time since the latest occurrence. */
@@ -37,7 +38,8 @@ export class RecentWarnings {
 
   /** @param isAboutConfig  such a warning is logged once, and holds until the process ends */
   record(text: string, given: LogFields = {}, isAboutConfig = false): void {
-    const [message, fields, atMs] = [reportedText(text), reportedFields(given, isAboutConfig), this.#clock.monotonic()];
+    const [message, atMs] = [reportedText(text), this.#clock.monotonic()];
+    const fields = withReason(reasonOf(given), reportedFields(given, isAboutConfig));
     const kind = withoutNumbers(message.split(/[:"]/, 1)[0]!);
     const cause = withoutNumbers([message, fields['error'], fields['reason']].join());
     const variant = [cause, ...(isAboutConfig ? Object.values(fields) : SUBJECTS.map((name) => fields[name]))].join();

@@ -1,3 +1,4 @@
+import { reasonOf, type WarningReason } from '@kontiki/daemon/log';
 import type { RecentWarning } from './recent-warnings.js';
 
 /** A rolling restart disconnects a peer less often than this. */
@@ -7,14 +8,11 @@ const FLAPPING_MS = 600_000;
 const SETTLE_MS = 2000;
 /** A server that is not listed, and still runs, tries again within this time. */
 const RETRY_MS = 10_000;
-const DISCONNECTED = 'peer became inactive';
-const NO_STREAM = 'problem with the stream from a remote peer';
-/** Logged while a peer is stopped or has not started yet. */
-const ABOUT_A_LINK =
-  /^(?:peer became inactive|problem with the stream|cannot tell the version|cannot compare data|failed to (?:find remote peer|read a raft message)|dropped messages to remote|rejected stream from remote)/;
-/** Logged during a start or an election. */
-const WITHOUT_A_LEADER =
-  /^(?:this member does not serve clients yet|timed out waiting for the cluster|failed to (?:publish local member|apply --initial-root)|authentication is disabled: enabling|Health check error|\/health error|serving \/health false)/;
+const ABOUT_A_LINK: readonly (WarningReason | undefined)[] = [
+  'peer-disconnected',
+  'no-peer-stream',
+  'peer-unavailable',
+];
 /** Fixed phrases, so that they reveal no name or address. */
 const PEER_ERRORS =
   /\bE(?:CONNREFUSED|CONNRESET|NOTFOUND|AI_AGAIN|HOSTUNREACH|NETUNREACH)\b|the connection timed out|read timeout|cluster ID mismatch|requires TLS|signed by unknown authority|self.signed certificate|unable to verify|incompatible key usage|has expired or is not yet valid|certificate is not valid for|does not match any of DNSNames|no allowed (?:common name|hostname)|revoked|protocol version|handshake failure|does not look like a TLS handshake|this address has no TLS/;
@@ -40,7 +38,9 @@ export interface MemberCondition {
 export function withStates(warnings: readonly RecentWarning[], now: MemberCondition): readonly ReportedWarning[] {
   const isFlapping = (id: string): boolean =>
     warnings
-      .filter((each) => each.message === DISCONNECTED && peerOf(each) === id && each.ageMs < FLAPPING_MS)
+      .filter(
+        (each) => reasonOf(each.fields) === 'peer-disconnected' && peerOf(each) === id && each.ageMs < FLAPPING_MS,
+      )
       .reduce((sum, { count }) => sum + count, 0) >= FLAPPING_COUNT;
   const hasLinkRecovered = (id: string, ageMs: number): boolean => {
     if (!now.connectedMs.has(id)) return ageMs > RETRY_MS;
@@ -48,13 +48,14 @@ export function withStates(warnings: readonly RecentWarning[], now: MemberCondit
     return connectedMs !== undefined && ageMs + SETTLE_MS > connectedMs && !isFlapping(id);
   };
   const hasEnded = (warning: RecentWarning): boolean => {
-    const { message, fields } = warning;
-    if (ABOUT_A_LINK.test(message)) return hasLinkRecovered(peerOf(warning), warning.ageMs);
+    const { fields } = warning;
+    const reason = reasonOf(fields);
+    if (ABOUT_A_LINK.includes(reason)) return hasLinkRecovered(peerOf(warning), warning.ageMs);
     const notCompared = fields['not-compared-member-ids']?.split(',');
     if (notCompared && !fields['corrupt-member-ids'])
       return notCompared.every((id) => hasLinkRecovered(id, warning.ageMs));
-    if (WITHOUT_A_LEADER.test(message)) return now.isServing;
-    if (message.startsWith('certificate files have changed')) return !now.hasInvalidCertificateFiles;
+    if (reason === 'not-serving') return now.isServing;
+    if (reason === 'invalid-certificate-files') return !now.hasInvalidCertificateFiles;
     if (fields['trouble'] !== undefined) return !now.trouble.includes(fields['trouble']) && warning.count === 1;
     return fields['alarm'] !== undefined && !now.hasAlarm;
   };
@@ -69,12 +70,12 @@ export function withStates(warnings: readonly RecentWarning[], now: MemberCondit
 
 /** The kinds of error on connections with peers. */
 export function peerErrorsOf(warnings: readonly ReportedWarning[]): readonly string[] {
-  const errors = warnings.flatMap(({ message, fields, state }) => {
+  const errors = warnings.flatMap(({ fields, state }) => {
     const [phrase] = PEER_ERRORS.exec(fields['error'] ?? '') ?? [];
     if (phrase === undefined || state === 'ended') return [];
     const text = phrase.endsWith(' for') ? `${phrase} the address` : phrase;
-    if (message === NO_STREAM) return `outgoing: ${text}`;
-    return message === 'rejected connection on peer endpoint' ? `incoming: ${text}` : [];
+    if (reasonOf(fields) === 'no-peer-stream') return `outgoing: ${text}`;
+    return reasonOf(fields) === 'peer-connection-rejected' ? `incoming: ${text}` : [];
   });
   return [...new Set(errors)];
 }

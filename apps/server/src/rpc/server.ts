@@ -141,7 +141,7 @@ function createBuiltinEngine(engine: GrpcEngineOptions, options: RpcServerOption
     observe: {
       guardTripped(remote, limit) {
         if (MEMORY_LIMITS.has(limit)) options.logger.warn(CLOSED_FOR_MEMORY, { remote, limit });
-        if (limit === 'minPingIntervalMs') options.refusals?.record(undefined, 'too_many_pings', 'PING', remote);
+        if (limit === 'minPingIntervalMs') options.refusals?.recordTooManyPings(remote);
       },
     },
     limits: {

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { Worker } from 'node:worker_threads';
 import { Deferred } from '@kontiki/std';
-import { AuthError } from '../errors.js';
+import { AuthError, withReason } from '../errors.js';
 import type { Passwords } from '../passwords.js';
 
 /** The limit of bcrypt. One more doubles the time. */
@@ -91,7 +91,8 @@ export class BcryptPasswords implements Passwords {
   }
 
   async #run(task: Task): Promise<string | boolean> {
-    if (this.#pending.size >= this.#maxWaiting) throw new AuthError('TRY_LATER', 'too many pending password checks');
+    if (this.#pending.size >= this.#maxWaiting)
+      throw withReason('too-many-pending-logins', new AuthError('TRY_LATER', 'too many pending password checks'));
     const id = this.#next++;
     const result = new Deferred<string | boolean>();
     this.#pending.set(id, result);

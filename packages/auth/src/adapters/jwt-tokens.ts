@@ -1,6 +1,6 @@
 import { createHash, createPrivateKey, createPublicKey, createSecretKey, type KeyObject } from 'node:crypto';
 import type { Clock } from '@kontiki/std';
-import { AuthError } from '../errors.js';
+import { AuthError, withReason } from '../errors.js';
 import type { Tokens } from '../tokens.js';
 import type { Identity } from '../types.js';
 import { TokenDigests } from './token-digests.js';
@@ -83,7 +83,8 @@ export class JwtTokens implements Tokens {
 
   /** @throws AuthError NOT_ENABLED if there is only a public key */
   async issue({ user, revision }: Identity): Promise<string> {
-    if (this.#signing === undefined) throw new AuthError('NOT_ENABLED', 'issuing tokens requires a private key');
+    if (this.#signing === undefined)
+      throw withReason('no-private-key', new AuthError('NOT_ENABLED', 'issuing tokens requires a private key'));
     const { SignJWT } = await this.#jose;
     const nowSeconds = Math.floor(this.#clock.now() / 1000);
     return new SignJWT({ username: user, revision })
@@ -111,7 +112,10 @@ export class JwtTokens implements Tokens {
       requiredClaims: ['exp', 'username', 'revision'],
       currentDate: new Date(this.#clock.now()),
     }).catch((error: unknown) => {
-      throw error instanceof errors.JOSEError ? invalid(error.message) : invalid('it is malformed');
+      if (!(error instanceof errors.JOSEError)) throw invalid('it is malformed');
+      const refusal = invalid(error.message);
+      if (error instanceof errors.JWSSignatureVerificationFailed) throw withReason('other-signing-key', refusal);
+      throw error instanceof errors.JOSEAlgNotAllowed ? withReason('other-sign-method', refusal) : refusal;
     });
     const { username: user, revision } = payload;
     if (typeof user !== 'string' || user === '') throw invalid('it has no user');

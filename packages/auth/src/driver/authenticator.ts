@@ -2,7 +2,7 @@ import { type Clock, Deferred } from '@kontiki/std';
 import { WrongPasswords } from '../adapters/wrong-passwords.js';
 import type { AuthState } from '../auth-state.js';
 import { Backoff, type BackoffOptions } from '../backoff.js';
-import { AuthError } from '../errors.js';
+import { AuthError, withReason } from '../errors.js';
 import type { Passwords } from '../passwords.js';
 import type { Identity } from '../types.js';
 
@@ -69,7 +69,11 @@ export class Authenticator {
     const key = user.length + password.length <= MAX_SHARED_LENGTH ? JSON.stringify([user, password]) : '';
     const { maxWaiting = 1000 } = this.#options;
     const queue = this.#queues.get(address) ?? { last: Promise.resolve(), length: 0 };
-    if (queue.length > maxWaiting) throw new AuthError('TRY_LATER', `too many pending attempts from ${address}`);
+    if (queue.length > maxWaiting)
+      throw withReason(
+        'too-many-pending-logins',
+        new AuthError('TRY_LATER', `too many pending attempts from ${address}`),
+      );
     const finished = new Deferred<void>();
     const previous = queue.last;
     queue.last = finished.promise;
@@ -95,7 +99,7 @@ export class Authenticator {
     const nowMs = clock.monotonic();
     // Repetitions wait too. Otherwise a delayed caller could test without limit which passwords its neighbours have sent.
     if (this.#users.waitMs(pair, nowMs) > 0 || this.#addresses.waitMs(address, nowMs) > 0) {
-      throw new AuthError('TRY_LATER', `too many failed attempts from ${address}`);
+      throw withReason('logins-throttled', new AuthError('TRY_LATER', `too many failed attempts from ${address}`));
     }
     const { revision } = state;
     const hash = state.find(user)?.passwordHash;
@@ -105,7 +109,10 @@ export class Authenticator {
     if (refusedAt === version || !(await this.#verify(password, hash, check))) {
       this.#wrong.add(pair, password, version);
       if (refusedAt !== undefined)
-        throw new AuthError('AUTHENTICATION_FAILED', 'unknown user or wrong password, as before');
+        throw withReason(
+          'repeated-password',
+          new AuthError('AUTHENTICATION_FAILED', 'unknown user or wrong password, as before'),
+        );
       this.#users.failed(pair, clock.monotonic());
       this.#addresses.failed(address, clock.monotonic());
       throw new AuthError('AUTHENTICATION_FAILED', 'unknown user or wrong password');

@@ -5,3 +5,4 @@ export type { LogTarget } from './log-target.js';
 export { openLogger, type ServerLogger } from './logger.js';
 export { type LoggingOptions, type LogLevel, type LogOutput, type LogRotationOptions, logLevel } from './options.js';
 export { RotatingFile } from './rotating-file.js';
+export { reasonOf, type WarningReason, withReason } from './warning-reason.js';

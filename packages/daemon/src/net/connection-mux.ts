@@ -4,6 +4,7 @@ import { enableKeepAlive } from '@kontiki/std/node';
 import { addressPrefix } from '../address/address-prefix.js';
 import { remoteAddressOf } from '../address/remote-address.js';
 import { type EndpointUrl, isSecure } from '../flags/urls.js';
+import { withReason } from '../log/warning-reason.js';
 import { HandshakeScheduler } from '../tls/handshake-scheduler.js';
 import type { HandshakeHandler, TlsHandshaker } from '../tls/handshaker.js';
 import { type BindOptions, bindTo, boundUrl } from './bind.js';
@@ -227,7 +228,7 @@ export class ConnectionMux {
     const refused = (error: string, serverName = ''): void => {
       if (this.#closing) return;
       const fields = { 'remote-addr': remoteAddressOf(socket), 'server-name': serverName, error };
-      this.#warnRateLimited(`rejected connection on ${this.#side} endpoint`, fields, MAX_REJECTIONS_LOGGED);
+      this.#warnOfRejection(fields);
     };
     if (protocol !== 'tls') {
       refused('tls: first record does not look like a TLS handshake');
@@ -263,7 +264,7 @@ export class ConnectionMux {
           'remote-addr': remoteAddressOf(socket),
           error: 'got a TLS handshake, but this address has no TLS',
         };
-        this.#warnRateLimited(`rejected connection on ${this.#side} endpoint`, fields, MAX_REJECTIONS_LOGGED);
+        this.#warnOfRejection(fields);
       }
       socket.destroy();
       return;
@@ -288,6 +289,15 @@ export class ConnectionMux {
     this.#sockets.delete(socket);
     this.#connectionLimit.release();
     if (this.#sockets.size === 0) this.#onEmpty?.();
+  }
+
+  #warnOfRejection(fields: Readonly<Record<string, unknown>>): void {
+    const reason = this.#side === 'peer' ? 'peer-connection-rejected' : undefined;
+    this.#warnRateLimited(
+      `rejected connection on ${this.#side} endpoint`,
+      withReason(reason, fields),
+      MAX_REJECTIONS_LOGGED,
+    );
   }
 
   /** @param maxLogged  of the same message within {@link WARNING_PERIOD_MS} */

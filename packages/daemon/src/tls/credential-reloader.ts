@@ -1,4 +1,5 @@
 import { type Clock, type Logger, messageOf, type Timer } from '@kontiki/std';
+import { withReason } from '../log/warning-reason.js';
 import type { KeyPair } from './context.js';
 import { type CredentialFiles, type Credentials, PARTS, type Part, readCredentials, versionOf } from './credentials.js';
 import { lifetimesOf } from './lifetimes.js';
@@ -135,9 +136,12 @@ export class CredentialReloader {
       this.#rejected.delete(part);
       if (read.status === 'fulfilled') return read.value;
       this.#rejected.add(part);
-      this.#logger.warn('certificate files have changed but are invalid; keeping the previous certificates', {
-        error: messageOf(read.reason),
-      });
+      this.#logger.warn(
+        'certificate files have changed but are invalid; keeping the previous certificates',
+        withReason('invalid-certificate-files', {
+          error: messageOf(read.reason),
+        }),
+      );
     }
     return undefined;
   }

@@ -212,7 +212,7 @@ class GrpcUnaryCall extends GrpcCall implements UnaryCall {
     this.#hasFailed = true;
     const { code, message } = toRpcError(error);
     if (error instanceof AppliedOverQuotaError) this.executed(error.reply.header?.revision ?? 0, error.reply, code);
-    this.#method.refusals?.record(error, message, this.#method.method.path, this.#raw.peer, this.by?.user);
+    this.#method.refusals?.record(error, this.#method.method.path, this.#raw.peer, this.by?.user);
     this.#raw.fail(code, message, this.#method.errorTrailers?.get(message));
     const tookMs = this.#finished(code, undefined);
     if (this.#isSlow(tookMs)) this.#logSlow(tookMs, 0, undefined);

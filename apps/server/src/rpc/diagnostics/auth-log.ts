@@ -6,7 +6,6 @@ import { AuthError, type Identity } from '@kontiki/auth';
 import { auth, type rpc } from '@kontiki/proto';
 import type { Request } from '@kontiki/rules';
 import type { LogFields, Logger } from '@kontiki/std';
-import { REPEATED_PASSWORD } from './refusal-log.js';
 
 /** A name that does not exist can have any length. */
 const MAX_NAME_LENGTH = 100;
@@ -21,7 +20,7 @@ export function logFailedLogin(
 ): void {
   if (!(error instanceof AuthError) || error.code !== 'AUTHENTICATION_FAILED') return;
   // Nothing slows repetitions down, so they are left to the `RefusalLog`, which limits its lines.
-  if (REPEATED_PASSWORD.test(error.message)) return;
+  if (error.reason === 'repeated-password') return;
   logger.warn('invalid authentication was requested', {
     user: name.slice(0, MAX_NAME_LENGTH),
     // Unlike `user`, this field is shown among the recent warnings.

@@ -1,27 +1,29 @@
 import { AuthError } from '@kontiki/auth';
+import { errors } from '@kontiki/proto';
+import { RequestError } from '@kontiki/rules';
 import type { Clock, Logger } from '@kontiki/std';
+import { type Condition, PrefixQuotaError } from '../../errors.js';
 
 const INTERVAL_MS = 10_000;
 const MAX_DENIED_USERS = 8;
 
-/** The message with which `Authenticator` refuses a wrong password that it has seen before. */
-export const REPEATED_PASSWORD: RegExp = /^unknown user or wrong password, as before$/;
+type Reason = Condition | NonNullable<AuthError['reason']> | 'prefix-quota' | 'too-many-pings';
 
-/** Errors that a setting causes, and the setting. */
-const CAUSES: readonly (readonly [error: RegExp, cause: string])[] = [
-  [/^etcdserver: request is too large/, 'it exceeds max-request-bytes'],
-  [/^etcdserver: too many operations/, 'it exceeds max-txn-ops'],
-  [/^etcdserver: too many requests/, 'the member is overloaded, or a rate limit is reached'],
-  [REPEATED_PASSWORD, 'the client repeats a wrong user name or password'],
-  [/^too many failed attempts/, 'logins from its address are throttled after many different wrong passwords'],
-  [/^too many pending (?:attempts|password checks)/, 'too many logins are waiting for a password check'],
-  [/^etcdserver: too many learner/, 'it exceeds max-learners'],
-  [/^(?:etcdserver: )?prefix quota exceeded/, 'it exceeds a prefix quota'],
-  [/^the token is invalid: signature/, 'its token has the signature of another JWT key than that of auth-token'],
-  [/^the token is invalid: "alg"/, 'its token has another sign-method than that of auth-token'],
-  [/^too_many_pings$/, 'the client pings more often than grpc-keepalive-min-time allows, and is disconnected'],
-  [/^issuing tokens requires a private key/, 'auth-token has no priv-key, so this member cannot log users in'],
-];
+/** The reasons that a setting causes, and the setting. */
+const CAUSES: Readonly<Partial<Record<Reason, string>>> = {
+  RequestTooLarge: 'it exceeds max-request-bytes',
+  TooManyOps: 'it exceeds max-txn-ops',
+  RequestTooManyRequests: 'the member is overloaded, or a rate limit is reached',
+  TooManyLearners: 'it exceeds max-learners',
+  'repeated-password': 'the client repeats a wrong user name or password',
+  'logins-throttled': 'logins from its address are throttled after many different wrong passwords',
+  'too-many-pending-logins': 'too many logins are waiting for a password check',
+  'other-signing-key': 'its token has the signature of another JWT key than that of auth-token',
+  'other-sign-method': 'its token has another sign-method than that of auth-token',
+  'no-private-key': 'auth-token has no priv-key, so this member cannot log users in',
+  'prefix-quota': 'it exceeds a prefix quota',
+  'too-many-pings': 'the client pings more often than grpc-keepalive-min-time allows, and is disconnected',
+};
 
 /** Warns of requests that fail because of a setting or a permission, which otherwise only the client would see. */
 export class RefusalLog {
@@ -38,11 +40,18 @@ export class RefusalLog {
     this.#logger = logger;
   }
 
-  /** @param status  the text that the client gets, which does not tell why a token is invalid */
-  record(error: unknown, status: string, method: string, remote: string, user?: string): void {
-    if (status.startsWith('etcdserver: permission denied')) return this.#recordDenial(method, remote, user);
-    const text = error instanceof AuthError ? error.message : status;
-    const [, cause] = CAUSES.find(([pattern]) => pattern.test(text)) ?? [];
+  record(error: unknown, method: string, remote: string, user?: string): void {
+    const reason = reasonOf(error);
+    if (reason === 'PermissionDenied') this.#recordDenial(method, remote, user);
+    else if (reason !== undefined) this.#recordRefusal(reason, method, remote);
+  }
+
+  recordTooManyPings(remote: string): void {
+    this.#recordRefusal('too-many-pings', 'PING', remote);
+  }
+
+  #recordRefusal(reason: Reason, method: string, remote: string): void {
+    const cause = CAUSES[reason];
     if (cause === undefined) return;
     const nowMs = this.#clock.monotonic();
     if (nowMs < (this.#nextMs.get(cause) ?? nowMs)) return;
@@ -60,4 +69,12 @@ export class RefusalLog {
     this.#deniedUsers.add(account);
     this.#logger.warn('denied a request: the user lacks the permission', { account, method, remote });
   }
+}
+
+function reasonOf(error: unknown): Reason | undefined {
+  if (error instanceof AuthError) return error.code === 'DENIED' ? 'PermissionDenied' : error.reason;
+  if (error instanceof RequestError) return error.condition;
+  if (error instanceof PrefixQuotaError) return 'prefix-quota';
+  // An error that is passed on from another member has only etcd's text.
+  return error instanceof Error ? errors.rpcErrorOf(error.message)?.name : undefined;
 }
