@@ -82,6 +82,7 @@ ${security}
 # Settings of this member alone. To enable one, remove its "# ". settings.yml in the cluster folder explains them, and
 # sets them for all members. Once the cluster runs, make sure that initial-cluster-state above is "existing".
 # auto-compaction-retention: "1h"
+# auto-compaction-min-bytes: 64MiB
 # emergency-compaction-retention: "10000"
 # quota-backend-bytes: 2147483648
 # heartbeat-interval: 100

@@ -5,7 +5,12 @@ import { merge, readConfigFile, retentionWarnings, valuesProblem, type Warning }
 
 /** None of them is about one member's role or address, is meant for a single start, or names a file to read. */
 export const SHARED_KEYS: readonly string[] = [
-  ...['auto-compaction-mode', 'auto-compaction-retention', 'emergency-compaction-retention'],
+  ...[
+    'auto-compaction-mode',
+    'auto-compaction-retention',
+    'auto-compaction-min-bytes',
+    'emergency-compaction-retention',
+  ],
   ...['quota-backend-bytes', 'memory-budget', 'nospace-recovery', 'max-request-bytes', 'max-txn-ops'],
   ...['heartbeat-interval', 'election-timeout', 'pre-vote', 'snapshot-count', 'snapshot-catchup-entries'],
   ...['max-learners', 'promote-learners-after', 'watch-progress-notify-interval'],

@@ -19,8 +19,17 @@ const IDENTITY_KEY = /^(?:name|initial-cluster.*|(?:listen|advertise|initial-adv
 const PRIVATE_KEYS = ['force-new-cluster', 'read-replica', 'rejoin'];
 const PLACEHOLDER = 'MEMBER';
 
+export interface InitialSettings {
+  /** The subcommand of `kontikictl cluster` that applies a change. */
+  readonly appliedBy: 'configure' | 'deploy';
+  readonly compacts: boolean;
+  readonly audits: boolean;
+}
+
 /** The settings.yml of a new folder. */
-export const DEFAULT_SETTINGS: string = `# Settings of all members. To enable one, remove its "# ". After a change, run: kontikictl cluster configure
+export function initialSettings({ appliedBy, compacts, audits }: InitialSettings): string {
+  const [compaction, audit] = [compacts ? '' : '# ', audits ? '' : '# '];
+  return `# Settings of all members. To enable one, remove its "# ". After a change, run: kontikictl cluster ${appliedBy}
 
 # Kontiki only. When history is about to fill the database, all but this number of revisions may be dropped.
 # "0" keeps the history, and lets writes fail instead.
@@ -28,7 +37,11 @@ emergency-compaction-retention: "10000"
 
 # How long history is kept, for watchers that reconnect and for undo.
 # Leave it off for a Kubernetes API server, which compacts by itself.
-# auto-compaction-retention: "1h"
+${compaction}auto-compaction-retention: "1h"
+
+# Kontiki only, and only with the setting above. Older history is kept too, while all history is below this size.
+# Old values of secrets are part of it.
+${compaction}auto-compaction-min-bytes: 64MiB
 
 # The size limit of the database, including history. The disk needs three times this size plus 1 GiB.
 # quota-backend-bytes: 2147483648
@@ -39,9 +52,10 @@ emergency-compaction-retention: "10000"
 
 # Kontiki only. Records who changed what, and deletes the oldest records beyond the size limit.
 # ${PLACEHOLDER} stands for each member's name.
-# audit-log: ${PLACEHOLDER}.audit.log
-# audit-log-max-bytes: 1GiB
+${audit}audit-log: ${PLACEHOLDER}.audit.log
+${audit}audit-log-max-bytes: 1GiB
 `;
+}
 
 /** Lines to add to a member's config.yml. */
 export interface MemberSettings {

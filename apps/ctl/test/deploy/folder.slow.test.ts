@@ -28,6 +28,7 @@ it.each([
   await init(flags);
   const config = configOf((await wanted()).services[0]!);
   expect(['auto-compaction-retention', 'audit-log'].map((key) => settingOf(config, key))).toEqual([retention, log]);
+  expect(settingOf(config, 'auto-compaction-min-bytes')).toBe(retention && '64MiB');
 });
 
 it('generates a key once, hides the folder from git, and sends no secret of the operator to a machine', async () => {

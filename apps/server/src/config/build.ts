@@ -136,6 +136,7 @@ export function buildOptions(flags: FlagValues, given: ReadonlySet<FlagName>): S
     leases: { checkpoint: on('LeaseCheckpoint'), checkpointPersist: on('LeaseCheckpointPersist') },
     compaction: {
       policy: unwrapParsed(compactionPolicy(flags['auto-compaction-mode'], flags['auto-compaction-retention'])),
+      ...(flags['auto-compaction-min-bytes'] > 0 && { minBytes: flags['auto-compaction-min-bytes'] }),
       ...(flags['emergency-compaction-retention'] > 0 && {
         emergencyRetention: flags['emergency-compaction-retention'],
       }),

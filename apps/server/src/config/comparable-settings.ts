@@ -51,6 +51,7 @@ export function comparableSettingsOf(options: ServerOptions): Readonly<Record<st
         : policy.mode === 'periodic'
           ? duration(policy.periodMs)
           : `${policy.revisions} revisions`,
+    'auto-compaction-min-bytes': compaction.minBytes ?? 0,
     'emergency-compaction-retention': compaction.emergencyRetention ?? 0,
     'compaction-batch-limit': compaction.batchLimit,
     'compaction-sleep-interval': duration(compaction.pauseMs),

@@ -98,6 +98,14 @@ describe('a configuration file', () => {
     });
   });
 
+  it('causes a warning about a size of the history without a retention', () => {
+    const size = 'auto-compaction-min-bytes: 64MiB';
+    expect(read(size)).toMatchObject({
+      warnings: [{ message: expect.stringContaining('set --auto-compaction-retention') }],
+    });
+    expect(read(`${size}\nauto-compaction-retention: 1h`)).toMatchObject({ warnings: [] });
+  });
+
   it('is its first document, with a warning about the others', () => {
     expect(read('name: m1\n---\nname: m2\n--- {\n')).toMatchObject({
       kind: 'run',

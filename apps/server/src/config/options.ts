@@ -228,6 +228,8 @@ export interface LeaseOptions {
 
 export interface CompactionOptions {
   readonly policy: CompactionPolicy;
+  /** History that automatic compaction leaves alone, even beyond the retention. Absent if there is none. */
+  readonly minBytes?: number;
   /** Revisions that a compaction near the quota or the memory budget keeps. Absent if there is no such compaction. */
   readonly emergencyRetention?: number;
   readonly batchLimit: number;

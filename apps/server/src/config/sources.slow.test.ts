@@ -88,6 +88,7 @@ const valid: Record<Exclude<FlagName, 'config-file' | 'version' | 'help'>, fc.Ar
     'force-new-cluster': bool,
     'downgrade-check-time': duration,
     'auto-compaction-retention': fc.oneof(duration, int(0)),
+    'auto-compaction-min-bytes': fc.constantFrom('0', '64MiB'),
     'auto-compaction-mode': fc.constantFrom('periodic', 'revision'),
     'v2-deprecation': fc.constantFrom('write-only', 'gone'),
     metrics: fc.constantFrom('basic', 'extensive'),

@@ -22,6 +22,8 @@ export interface AutoCompactionPorts {
   isFull(): boolean;
   /** Proposes the compaction; rejects when it failed. */
   compact(revision: number): Promise<void>;
+  /** If set, it decides how far to compact when a compaction to `revision` is due. Must not go beyond that. */
+  readonly trim?: ((revision: number, compact: (revision: number) => Promise<void>) => Promise<void>) | undefined;
 }
 
 /**
@@ -90,25 +92,23 @@ export class AutoCompaction {
     });
   }
 
-  #compact(revision: number, done: () => void): void {
-    const { logger } = this.#ports;
+  #compact(dueRevision: number, done: () => void): void {
+    const { logger, trim } = this.#ports;
     // etcd's messages.
     const name = `auto ${this.#policy.mode} compaction`;
-    logger.info(`starting ${name}`, { revision });
-    this.#ports.compact(revision).then(
-      () => {
-        done();
-        logger.info(`completed ${name}`, { revision });
-      },
-      (error: unknown) => {
-        // A client compacted further in the meantime.
-        if (isCompacted(error)) done();
-        else logger.warn(`failed ${name}`, { revision, error: String(error) });
-      },
-    );
+    const compact = async (revision: number): Promise<void> => {
+      logger.info(`starting ${name}`, { revision });
+      await this.#ports.compact(revision);
+      logger.info(`completed ${name}`, { revision });
+    };
+    (trim?.(dueRevision, compact) ?? compact(dueRevision)).then(done, (error: unknown) => {
+      // A client compacted further in the meantime.
+      if (isCompacted(error)) done();
+      else logger.warn(`failed ${name}`, { revision: dueRevision, error: String(error) });
+    });
   }
 }
 
-function isCompacted(error: unknown): boolean {
+export function isCompacted(error: unknown): boolean {
   return (error as { code?: unknown }).code === 'COMPACTED';
 }

@@ -6,6 +6,7 @@ import type { Leadership } from '../consensus/leadership.js';
 import { AutoCompaction } from '../maintenance/auto-compaction.js';
 import { WHOLE_CLUSTER } from '../maintenance/compare-hashes.js';
 import { CorruptionCheck } from '../maintenance/corruption-check.js';
+import { KeptHistory } from '../maintenance/kept-history.js';
 import type { MemberParts } from '../member-parts.js';
 import {
   clusterVersionMonitor,
@@ -28,14 +29,17 @@ const MAX_DATA_CHECK_SHARE = 0.01;
 export function startLeaderTasks(context: StartContext, member: MemberParts, leadership: Leadership): CorruptionCheck {
   const { options, dependencies, onStop } = context;
   const { clock, logger, metrics } = dependencies;
+  const kept = startKeptHistory(context, member);
   const compaction = new AutoCompaction(options.compaction.policy, {
     clock,
     logger: logger('auto-compaction'),
     revision: () => member.consensus.revision(),
     isFull: () => member.memory?.isLow === true,
     compact: async (revision) => {
-      await member.consensus.compact({ revision, physical: false }, { term: leadership.term });
+      const { deleted } = await member.consensus.compact({ revision, physical: false }, { term: leadership.term });
+      if (kept !== undefined) await deleted;
     },
+    trim: kept?.trim.bind(kept),
   });
   const versions = versionOptions(context, member, leadership);
   const corruptionCheck = createCorruptionCheck(context, member);
@@ -64,6 +68,18 @@ export function startLeaderTasks(context: StartContext, member: MemberParts, lea
     void member.lessor.stop();
   });
   return corruptionCheck;
+}
+
+function startKeptHistory(
+  { options, dependencies, onStop }: StartContext,
+  member: MemberParts,
+): KeptHistory | undefined {
+  const { policy, minBytes } = options.compaction;
+  if (minBytes === undefined || policy.mode === 'off') return undefined;
+  const { clock, logger } = dependencies;
+  const kept = new KeptHistory(minBytes, policy, { ...member, clock, logger: logger('auto-compaction') });
+  onStop(async () => kept.stop());
+  return kept;
 }
 
 function versionOptions(

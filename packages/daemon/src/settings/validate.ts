@@ -157,9 +157,16 @@ export function compactionPolicy(
   return { value: mode === 'revision' ? { mode, revisions: nanoseconds } : { mode, periodMs } };
 }
 
-/** Warns of a retention that looks like a time, but does not compact for a very long one. */
+/** Warns of a retention that looks like a time, but does not compact for a very long one, and of a missing one. */
 export function retentionWarnings(values: FlagValues): readonly Warning[] {
   const { 'auto-compaction-mode': mode, 'auto-compaction-retention': retention } = values;
+  const { 'auto-compaction-min-bytes': minBytes } = values;
+  const policy = compactionPolicy(mode, retention);
+  if (minBytes > 0 && 'value' in policy && policy.value.mode === 'off') {
+    const message =
+      '--auto-compaction-min-bytes has no effect without automatic compaction; set --auto-compaction-retention';
+    return [{ message, fields: { 'auto-compaction-min-bytes': minBytes } }];
+  }
   if (mode !== 'revision' || !parseDuration(retention)) return [];
   const message =
     'in revision mode, a duration keeps one revision for each of its nanoseconds; use --auto-compaction-mode=periodic';

@@ -1,5 +1,6 @@
 import { GOOD_LINK } from '@kontiki/sim';
 import { fromLatin1, type SeededRandom } from '@kontiki/std';
+import type { MemberLimits } from 'kontiki/internal';
 import { Cluster } from '../cluster/cluster.js';
 import { Conditions } from '../world/conditions.js';
 import { World } from '../world/world.js';
@@ -19,13 +20,14 @@ export class SimulatedCluster {
   readonly machines: Machine[] = [];
   readonly random: SeededRandom;
 
-  constructor(seed = 1) {
+  /** @param limits  replace those of {@link SETTINGS} */
+  constructor(seed = 1, limits: MemberLimits = {}) {
     const world = new World(seed);
     const conditions = new Conditions(world);
     conditions.add(() => {
       world.simulation.network.quality = { ...GOOD_LINK, delayMs: { min: LINK_MS, max: LINK_MS } };
     });
-    this.simulated = new Cluster(world, SETTINGS, conditions, 1);
+    this.simulated = new Cluster(world, { ...SETTINGS, limits: { ...SETTINGS.limits, ...limits } }, conditions, 1);
     this.time = new SimulatedTime(world);
     this.random = world.randomFor('script');
   }

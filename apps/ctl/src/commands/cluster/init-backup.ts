@@ -5,7 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { decodeSecret } from '@kontiki/daemon/flags';
 import { refuseFlags } from '../../administration/flag-values.js';
 import { BACKUP_KEY_FILE, DEPLOY_FILE, SETTINGS_FILE, VARIABLES_FILE } from '../../cluster-folder/names.js';
-import { DEFAULT_SETTINGS } from '../../cluster-folder/shared-settings.js';
+import { initialSettings } from '../../cluster-folder/shared-settings.js';
 import type { Flags } from '../../command-line/flag.js';
 import { deployText, parseDeploySettings, parseVariables } from '../../deploy/folder/deploy-settings.js';
 import { badArguments } from '../../process/exit.js';
@@ -15,7 +15,7 @@ export async function initialFiles(flags: Flags): Promise<Readonly<Record<string
   if (!flags.isSet('backup-machine')) {
     const names = ['backup-to', 'backup-recipient', 'backup-variables', 'no-compaction'];
     refuseFlags(flags, names, 'it belongs to --backup-machine');
-    return { [SETTINGS_FILE]: DEFAULT_SETTINGS };
+    return { [SETTINGS_FILE]: initialSettings({ appliedBy: 'configure', compacts: false, audits: false }) };
   }
   const { ageEncryptor, generateKey } = await import('../../backup/storage/age.js');
   const key = flags.isSet('backup-recipient') ? undefined : await generateKey();
@@ -27,10 +27,9 @@ export async function initialFiles(flags: Flags): Promise<Readonly<Record<string
     recipients,
     variables,
   });
-  const recommended = flags.isOn('no-compaction') ? /^# (?=audit-log)/gm : /^# (?=audit-log|auto-compaction)/gm;
   const files: Record<string, string> = {
     '.gitignore': '# This folder has private keys.\n*\n',
-    [SETTINGS_FILE]: DEFAULT_SETTINGS.replace(recommended, '').replace('cluster configure', 'cluster deploy'),
+    [SETTINGS_FILE]: initialSettings({ appliedBy: 'deploy', compacts: !flags.isOn('no-compaction'), audits: true }),
     [DEPLOY_FILE]: text,
     ...(key && { [BACKUP_KEY_FILE]: key.text }),
   };

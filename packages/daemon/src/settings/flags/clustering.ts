@@ -10,6 +10,7 @@ export interface ClusteringFlags {
   readonly 'pre-vote': boolean;
   readonly 'auto-compaction-retention': string;
   readonly 'auto-compaction-mode': 'periodic' | 'revision';
+  readonly 'auto-compaction-min-bytes': number;
   readonly 'emergency-compaction-retention': number;
   readonly 'strict-reconfig-check': boolean;
   readonly 'max-learners': number;
@@ -77,6 +78,13 @@ export const clusteringFlags: FlagTable<ClusteringFlags> = {
     'periodic',
     '3.4',
     'How --auto-compaction-retention is interpreted: periodic (a time) or revision (a number of revisions)',
+  ),
+  'auto-compaction-min-bytes': flag(
+    'Clustering',
+    type.size,
+    '0',
+    'Kontiki',
+    'Size of the history, such as 64MiB, up to which automatic compaction keeps more than the retention; 0 keeps only the retention',
   ),
   'emergency-compaction-retention': flag(
     'Clustering',
