@@ -6,6 +6,7 @@ export default {
   // Its own packages are part of it, each once: that is what makes it start quickly.
   ...bundled,
   define: ctlConstants(),
+  loader: { '.sh': 'text' },
   external: [
     ...['@aws-sdk/client-s3', '@smithy/core', 'age-encryption', 'cli-progress', 'cli-table3', 'cross-spawn', 'yaml'],
     ...['agent-base', 'http-proxy-agent', 'https-proxy-agent'],

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Installs the programs of Debian and PyPI that the acceptance tests use: Prometheus, nginx, logrotate, etcd and Python clients.
-# They are unpacked into .setup; nothing is installed on the system, and no service is started. Programs that are not available
-# are listed, and their tests are skipped.
+# Installs the programs of Debian and PyPI that the acceptance tests use: Prometheus, nginx, logrotate, shellcheck,
+# etcd and Python clients. They are unpacked into .setup; nothing is installed on the system, and no service is
+# started. Programs that are not available are listed, and their tests are skipped.
 set -uo pipefail
 cd "$(dirname "$0")/../.."
 target="$PWD/.setup/programs"
@@ -28,6 +28,14 @@ if [ ! -x "$target/usr/sbin/logrotate" ]; then
     echo "logrotate is in .setup/programs"
   else
     echo "could not install logrotate: its tests will say they were skipped"
+  fi
+fi
+
+if [ ! -x "$target/usr/bin/shellcheck" ]; then
+  if command -v apt-get >/dev/null && { unpack shellcheck || { apt-get -qq update && unpack shellcheck; }; }; then
+    echo "shellcheck is in .setup/programs"
+  else
+    echo "could not install shellcheck: its test will say it was skipped"
   fi
 fi
 

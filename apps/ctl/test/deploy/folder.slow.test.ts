@@ -17,7 +17,7 @@ afterEach(() => {
 
 const init = (flags: string) =>
   bench.ctl(`cluster init --dir @/cluster m1=10.0.0.1 m2=10.0.0.2 m3=10.0.0.3 ${flags}`.trim());
-const wanted = async () => readWanted(await ClusterFolder.open(bench.at('cluster')), async () => undefined);
+const wanted = async () => readWanted(await ClusterFolder.open(bench.at('cluster')));
 const variables = async () => (await wanted()).services.at(-1)!.files.get(BACKUP_VARIABLES)!.toString();
 
 it.each([

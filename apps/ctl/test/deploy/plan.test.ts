@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { pemOf } from '../../src/certificates/chain.js';
 import { BACKUP_VARIABLES, hashOf, type PackageFacts } from '../../src/deploy/plan/model.js';
-import type { Step } from '../../src/deploy/plan/plan.js';
+import type { Step } from '../../src/deploy/plan/steps.js';
 import { ca, configOf, otherCa, plan, type World, world } from './world.js';
 
 const NEWER: PackageFacts = {

@@ -1,8 +1,12 @@
 import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
+import { existsSync } from 'node:fs';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { RemoteShell, UnreachableError } from '../../src/deploy/remote/ssh.js';
+import { relay } from '../../src/deploy/remote/relay.js';
+import { RemoteShell } from '../../src/deploy/remote/remote-shell.js';
+import serveScript from '../../src/deploy/remote/scripts/serve.sh?raw';
+import { UnreachableError } from '../../src/deploy/remote/ssh.js';
 import { Workbench } from '../certificates/workbench.js';
 
 const canUnshare = spawnSync('unshare', ['--map-root-user', '--mount', 'true']).status === 0;
@@ -54,14 +58,29 @@ describe.skipIf(!canUnshare)('a remote shell', () => {
     await expect(open([], 'down')).rejects.toEqual(new UnreachableError('Host key verification failed.'));
   });
 
+  it.each([
+    ['script', (file: string) => `1000 0\ntouch ${file}\n`],
+    ['input', (file: string) => `${file.length + 6} 1000\ntouch ${file}abc`],
+  ])('does not run a request whose %s has arrived incompletely', (_, request) => {
+    const serve = (input: string) =>
+      spawnSync('ssh', ['m1', 'bash'], { input: serveScript + input, encoding: 'utf8' }).stdout;
+    const file = bench.at('ran');
+    expect(serve(request(file))).toMatch(/ok\n$/);
+    expect(existsSync(file)).toBe(false);
+    serve(`${file.length + 6} 0\ntouch ${file}`);
+    expect(existsSync(file)).toBe(true);
+  });
+
   it('relays a connection until the server closes it', async () => {
     await using shell = await open(['secret']);
     const server = createServer((socket) => socket.once('data', (data) => socket.end(`${data} back`)));
-    const relay = createServer((socket) => shell.relay(socket, '127.0.0.1', (server.address() as AddressInfo).port));
-    for (const each of [server, relay]) await once(each.listen(0, '127.0.0.1').unref(), 'listening');
-    const client = connect((relay.address() as AddressInfo).port, '127.0.0.1');
+    const entrance = createServer((socket) =>
+      relay(shell.target, socket, '127.0.0.1', (server.address() as AddressInfo).port),
+    );
+    for (const each of [server, entrance]) await once(each.listen(0, '127.0.0.1').unref(), 'listening');
+    const client = connect((entrance.address() as AddressInfo).port, '127.0.0.1');
     client.write('there and');
     expect(Buffer.concat(await client.toArray()).toString()).toBe('there and back');
-    for (const each of [server, relay]) each.close();
+    for (const each of [server, entrance]) each.close();
   });
 });

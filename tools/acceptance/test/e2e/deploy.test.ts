@@ -1,6 +1,6 @@
 /** The Dockerfile, the compose file, the systemd unit and the workflows, checked by the programs that read them. */
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { IS_THOROUGH, nodeBinary, repositoryRoot } from '@kontiki-tools/harness';
@@ -56,6 +56,19 @@ it.skipIf(actionlint === undefined)('actionlint has no objections to the workflo
   const { status, stdout } = spawnSync(actionlint!, ['-shellcheck='], { cwd: repositoryRoot, encoding: 'utf8' });
   expect({ status, stdout }).toEqual({ status: 0, stdout: '' });
 });
+
+const shellcheck = findProgram('shellcheck');
+
+it.skipIf(shellcheck === undefined)(
+  'shellcheck has no objections to the scripts that kontikictl runs on machines',
+  () => {
+    const cwd = join(repositoryRoot, 'apps/ctl/src/deploy/remote/scripts');
+    const scripts = readdirSync(cwd).filter((name) => name.endsWith('.sh'));
+    expect(scripts).toContain('serve.sh');
+    const { status, stdout } = spawnSync(shellcheck!, scripts, { cwd, encoding: 'utf8', env: { LC_ALL: 'C.UTF-8' } });
+    expect({ status, stdout }).toEqual({ status: 0, stdout: '' });
+  },
+);
 
 const UNITS = ['kontikid.service', 'kontiki-backup.service'];
 

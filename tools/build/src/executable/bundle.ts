@@ -36,6 +36,7 @@ export async function bundle({ entry, constants }: Pick<Program, 'entry' | 'cons
     conditions: ['@kontiki/source'],
     external: [...OMITTED_PACKAGES],
     define: constants(),
+    loader: { '.sh': 'text' },
     supported: { 'dynamic-import': false },
     banner: { js: "(function (require) { 'use strict';" },
     footer: { js: '})' },

@@ -7,12 +7,15 @@ import { readdir, readFile, stat } from 'node:fs/promises';
 import { join, posix, resolve, sep } from 'node:path';
 import { decodeText } from '@kontiki/daemon/flags';
 import { commonNameOf, readCertificates } from '@kontiki/daemon/tls';
+import { lastDelivery } from '../../administration/delivery.js';
 import type { ClusterFolder, Holder } from '../../cluster-folder/cluster-folder.js';
+import { readOwnCertificate } from '../../cluster-folder/holder-files.js';
 import { BACKUP, DEPLOY_FILE, DEPLOYMENTS_FILE } from '../../cluster-folder/names.js';
 import { configuredTexts } from '../../cluster-folder/shared-settings.js';
 import { replaceFile } from '../../files/durable-files.js';
 import { readEditedFile } from '../../files/edited-file.js';
 import { hostOf } from '../../formats/member-address.js';
+import { badArguments } from '../../process/exit.js';
 import { settingOf } from '../plan/member-config.js';
 import { BACKUP_HOME, BACKUP_VARIABLES, MEMBER_HOME, type Service, type Wanted } from '../plan/model.js';
 import {
@@ -35,14 +38,8 @@ export interface FolderContents extends Wanted {
   readonly notes: readonly string[];
 }
 
-/**
- * @param check  verifies a holder's files, and returns the hash of those that `cert auto-renew` has copied last
- * @throws Error
- */
-export async function readWanted(
-  folder: ClusterFolder,
-  check: (holder: Holder) => Promise<string | undefined>,
-): Promise<FolderContents> {
+/** @throws Error */
+export async function readWanted(folder: ClusterFolder): Promise<FolderContents> {
   const { members } = folder.state;
   const managed = members.filter(({ name }) => existsSync(folder.at(name)));
   const { texts, notes } = await configuredTexts(
@@ -65,7 +62,7 @@ export async function readWanted(
       ...{ role: 'member', name, machine, directory, source, dataDirectory },
       files: files.set(`${directory}/config.yml`, Buffer.from(config)),
       storedConfig: await readEditedFile(join(source, 'config.yml')),
-      renewedHash: await check(folder.holder(name, 'member')),
+      renewedHash: await checkHolder(folder, folder.holder(name, 'member')),
       walDirectory: posix.resolve(MEMBER_HOME, settingOf(config, 'wal-dir') || `${dataDirectory}/member/wal`),
     });
   }
@@ -99,10 +96,25 @@ export async function readWanted(
     ...{ role: 'backup', name: BACKUP, directory: BACKUP_HOME, source },
     machine: services.find(({ name, machine }) => name === host || machine === host)?.machine ?? settings.machine,
     files: files.set(BACKUP_VARIABLES, Buffer.from(variablesText(command))),
-    renewedHash: certificate && (await check(client)),
+    renewedHash: certificate && (await checkHolder(folder, client)),
     dataDirectory: isBucket(settings.to) ? undefined : settings.to,
   });
   return { ...common, backup: { ...settings, command }, backupUser: certificate && commonNameOf(certificate) };
+}
+
+/** A member must never get a certificate with which it cannot start. */
+async function checkHolder(folder: ClusterFolder, holder: Holder): Promise<string | undefined> {
+  await readOwnCertificate(folder, holder, await folder.trustedBy('member'));
+  return (await lastDelivery(folder, holder.name))?.sha256;
+}
+
+/** @throws Exit */
+export function readPackage(path: string): Promise<Uint8Array> {
+  return readFile(path).catch((cause: Error) => {
+    throw badArguments(
+      `--package cannot be read (${cause.message}): docs/install.md says how to get the Debian package`,
+    );
+  });
 }
 
 export function createDeploymentId(): string {

@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 import type { Service } from './model.js';
-import type { Step } from './plan.js';
+import type { Step } from './steps.js';
 
 export const SNAPSHOT_FILE = 'before-upgrade.db';
 

@@ -2,7 +2,6 @@
  * Reads what a machine has of one service. It changes nothing.
  */
 import { metadataOfSegment } from '@kontiki/datadir';
-import { shellWord } from '@kontiki/diagnosis/shell';
 import { parseSettings } from '../../cluster-folder/settings-text.js';
 import {
   configPathOf,
@@ -14,7 +13,9 @@ import {
   UNITS,
   type UnitState,
 } from '../plan/model.js';
-import type { RemoteShell } from './ssh.js';
+import type { RemoteShell } from './remote-shell.js';
+import { type Call, scriptOf } from './script.js';
+import functions from './scripts/inspect.sh?raw';
 
 export const RECORD_FORMAT = 1;
 export const RECORDS = '/var/lib/kontiki-deploy';
@@ -24,32 +25,26 @@ const PACKAGE_HEAD_BYTES = 256 * 1024;
 const SEGMENT_HEAD_BYTES = 256;
 const PROGRAMS = { member: 'kontikid', backup: 'kontikictl' } as const;
 
-/** Scripts by the names of their results. */
-type Questions = Readonly<Record<string, string>>;
+/** Calls by the names of their results. */
+type Questions = Readonly<Record<string, Call>>;
 
 /** @param debian  the contents of `--package` */
 export async function inspect(shell: RemoteShell, service: Service, debian?: Uint8Array): Promise<Facts> {
-  const { role, files, dataDirectory = '/', walDirectory } = service;
+  const { role, files, dataDirectory = '/', walDirectory = '' } = service;
   const paths = [...files.keys()];
   const readable = paths.filter((path) => path === configPathOf(service) || path.endsWith('.crt'));
-  const ifPresent = (command: string, path: string): string =>
-    `[ ! -e ${shellWord(path)} ] || ${command} < ${shellWord(path)}`;
-  const [data, wal] = [dataDirectory, walDirectory ?? ''].map(shellWord);
   const answers = await ask(shell, {
-    ...Object.fromEntries(paths.map((path) => [`hash ${path}`, ifPresent('sha256sum', path)])),
-    ...Object.fromEntries(readable.map((path) => [`text ${path}`, ifPresent('cat', path)])),
-    record: ifPresent('cat', `${RECORDS}/${role}.json`),
-    unit: showUnit(service),
-    missing: `command -v ${PROGRAMS[role]} > /dev/null || echo 'the program ${PROGRAMS[role]}'
-      id kontiki > /dev/null 2>&1 || echo 'the user kontiki'`,
-    device: `d=${data}; until [ -e "$d" ]; do d=$(dirname "$d"); done; stat -L -c %d "$d"`,
+    ...Object.fromEntries(paths.map((path) => [`hash ${path}`, ['hash_of', path]])),
+    ...Object.fromEntries(readable.map((path) => [`text ${path}`, ['text_of', path]])),
+    record: ['text_of', `${RECORDS}/${role}.json`],
+    unit: ['unit_state', UNITS[role]],
+    missing: ['missing', PROGRAMS[role]],
+    device: ['device_of', dataDirectory],
     ...(role === 'member' && {
-      variables: ifPresent('cat', MEMBER_VARIABLES),
-      data: `printf %s ${wal}/*.wal ${data}/member/snap/kontiki-db* ${data}/member/snap/d[b]`,
-      // The last one: a conversion from etcd leaves a placeholder, and the member deletes old segments.
-      segment: `for f in ${wal}/*.wal ${wal}/*.kontiki.wal; do last=$f; done
-        [ -z "\${last:-}" ] || head -c ${SEGMENT_HEAD_BYTES} "$last"`,
-      directories: `for d in ${MEMBER_HOME}/{,*/}member/sna[p]; do echo "\${d%/member/snap}"; done`,
+      variables: ['text_of', MEMBER_VARIABLES],
+      data: ['data_files', dataDirectory, walDirectory],
+      segment: ['segment_head', walDirectory, SEGMENT_HEAD_BYTES],
+      directories: ['data_directories', MEMBER_HOME],
     }),
   });
   const text = (name: string): string => answers.get(name)?.toString() ?? '';
@@ -73,26 +68,18 @@ export async function inspect(shell: RemoteShell, service: Service, debian?: Uin
 }
 
 export async function unitState(shell: RemoteShell, service: Service): Promise<UnitState> {
-  return parseUnit((await shell.run(showUnit(service))).toString());
+  return parseUnit((await shell.run(scriptOf(functions, ['unit_state', UNITS[service.role]]))).toString());
 }
 
 async function inspectPackage(shell: RemoteShell, debian: Uint8Array): Promise<PackageFacts> {
-  const field = (name: string): string => `dpkg-deb --field "$WORK/input" ${name}`;
-  const installed = `dpkg-query --show --showformat '\${Version}' kontiki 2> /dev/null || true`;
   const questions = {
-    name: `command -v dpkg-deb > /dev/null || { echo 'it has no dpkg, so install the programs yourself, and leave out --package' >&2; exit 1; }
-      ${field('Package')} || { echo '--package must name the file kontiki_….deb of a release' >&2; exit 1; }`,
-    version: field('Version'),
-    architecture: field('Architecture'),
-    machineArchitecture: 'dpkg --print-architecture',
-    installedVersion: installed,
-    // Two builds can have one version, so the checksums of the files decide.
-    change: `if dpkg --compare-versions "$(${field('Version')})" lt "$(${installed})"; then echo downgrade
-      elif [ "$(dpkg-query --show --showformat '\${db:Status-Status}' kontiki 2> /dev/null)" = installed ] &&
-        [ "$(dpkg-query --control-show kontiki md5sums)" = "$(dpkg-deb --info "$WORK/input" md5sums)" ]; then echo none
-      else echo install; fi`,
-    shadows:
-      'for f in /usr/local/bin/kontiki{[d],ct[l]}; do [ "$f" -ef "/usr/bin/$(basename "$f")" ] || echo "$f"; done',
+    name: ['package_name'],
+    version: ['package_field', 'Version'],
+    architecture: ['package_field', 'Architecture'],
+    machineArchitecture: ['dpkg', '--print-architecture'],
+    installedVersion: ['installed_field', 'Version'],
+    change: ['package_change'],
+    shadows: ['shadowing_programs'],
   };
   const answers = await ask(shell, questions, debian.subarray(0, PACKAGE_HEAD_BYTES));
   const texts = Object.fromEntries([...answers].map(([name, bytes]) => [name, bytes.toString().trim()]));
@@ -101,13 +88,9 @@ async function inspectPackage(shell: RemoteShell, debian: Uint8Array): Promise<P
 
 /** Asks all in one round trip. */
 async function ask(shell: RemoteShell, questions: Questions, input?: Uint8Array): Promise<ReadonlyMap<string, Buffer>> {
-  const scripts = Object.values(questions).map((script) => `{ ${script}\n} | base64 -w 0; echo`);
-  const lines = (await shell.run(['shopt -s nullglob', ...scripts].join('\n'), input)).toString().split('\n');
+  const calls = Object.values(questions).map((call) => ['answer', ...call]);
+  const lines = (await shell.run(scriptOf(functions, ...calls), input)).toString().split('\n');
   return new Map(Object.keys(questions).map((name, i) => [name, Buffer.from(lines[i]!, 'base64')]));
-}
-
-function showUnit({ role }: Service): string {
-  return `systemctl show --property LoadState,ActiveState,SubState,InvocationID ${UNITS[role]}`;
 }
 
 function parseUnit(text: string): UnitState {

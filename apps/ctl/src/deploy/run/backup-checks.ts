@@ -4,13 +4,13 @@
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { decodeSecret } from '@kontiki/daemon/flags';
-import { shellWord } from '@kontiki/diagnosis/shell';
 import { ageDecryptor } from '../../backup/storage/age.js';
 import type { ClusterFolder } from '../../cluster-folder/cluster-folder.js';
 import { BACKUP_KEY_FILE } from '../../cluster-folder/names.js';
 import { type BackupCommand, type BackupSettings, isBucket } from '../folder/deploy-settings.js';
-import { AS_SERVICE } from '../remote/machine.js';
-import type { RemoteShell } from '../remote/ssh.js';
+import type { RemoteShell } from '../remote/remote-shell.js';
+import { scriptOf } from '../remote/script.js';
+import functions from '../remote/scripts/backup.sh?raw';
 
 /** More than the header and the first authenticated chunk of an age file. */
 const FRONT_BYTES = 256 * 1024;
@@ -22,8 +22,7 @@ export async function hasRecorded(
   sinceSeconds: number,
 ): Promise<boolean> {
   const [, host, port] = /^\[?(.*?)\]?:(\d+)$/.exec(metrics)!;
-  const script = `exec 3<>${shellWord(`/dev/tcp/${host || '127.0.0.1'}/${port}`)}
-    printf 'GET /metrics HTTP/1.0\\r\\n\\r\\n' >&3; timeout 10 cat <&3`;
+  const script = scriptOf(functions, ['backup_metrics', host || '127.0.0.1', port!]);
   // It does not listen yet.
   const text = await shell.run(script).catch(() => '');
   return Number(/^kontiki_backup_newest_point_timestamp_seconds (\S+)/m.exec(text.toString())?.[1]) >= sinceSeconds;
@@ -31,11 +30,8 @@ export async function hasRecorded(
 
 /** Reads all files of the backup, as the service's user. @returns the verdict. @throws Error */
 export async function verifyBackup(shell: RemoteShell, { variables, readFlags }: BackupCommand): Promise<string> {
-  const exports = Object.entries(variables).map(([name, value]) => `${name}=${shellWord(value)}`);
-  const script = `export TMPDIR=/var/tmp ${exports.join(' ')}
-    ${AS_SERVICE} kontikictl backup verify ${readFlags.map(shellWord).join(' ')} > "$WORK/verdict" ||
-      { cat "$WORK/verdict" >&2; exit 1; }
-    cat "$WORK/verdict"`;
+  const exports = Object.entries(variables).map(([name, value]) => `${name}=${value}`);
+  const script = scriptOf(functions, ['export', ...exports], ['verify_backup', ...readFlags]);
   return (await shell.run(script)).toString().trim();
 }
 
@@ -53,8 +49,7 @@ export async function tryBackupKey(
   }
   const advice = 'Move it to a safe place, such as a password manager: nothing can be restored without it.';
   if (isBucket(backup.to)) return [`The backup is encrypted for ${file}. ${advice}`];
-  const newest = `"$(ls -t ${shellWord(backup.to)}/full-*.age | sed -n 1p)"`;
-  const front = await shell.run(`${AS_SERVICE} head -c ${FRONT_BYTES} ${newest}`);
+  const front = await shell.run(scriptOf(functions, ['newest_snapshot_head', backup.to, FRONT_BYTES]));
   const chunks = (async function* (): AsyncGenerator<Uint8Array> {
     yield front;
   })();

@@ -2,13 +2,15 @@
  * Performs the steps of a plan. A machine records what is about to change before it changes.
  */
 
+import { assert } from '@kontiki/std';
 import { enableAuthentication } from '../../administration/enable-authentication.js';
 import type { ClusterFolder } from '../../cluster-folder/cluster-folder.js';
 import type { Invocation } from '../../command-line/command.js';
 import { replaceFile } from '../../files/durable-files.js';
 import { saveSnapshotFile } from '../../snapshot/download.js';
 import type { FolderContents } from '../folder/wanted.js';
-import { SNAPSHOT_FILE } from '../plan/describe.js';
+import { describeStep, SNAPSHOT_FILE } from '../plan/describe.js';
+import { mayBootstrap } from '../plan/member-config.js';
 import {
   configOf,
   configPathOf,
@@ -19,7 +21,8 @@ import {
   type Pending,
   type Service,
 } from '../plan/model.js';
-import { keepsQuorum, type Step } from '../plan/plan.js';
+import { keepsQuorum } from '../plan/quorum.js';
+import type { Step } from '../plan/steps.js';
 import { unitState } from '../remote/inspect.js';
 import {
   copyFiles,
@@ -29,11 +32,14 @@ import {
   restartUnit,
   writeRecord,
 } from '../remote/machine.js';
-import type { RemoteShell } from '../remote/ssh.js';
+import type { RemoteShell } from '../remote/remote-shell.js';
 import { hasRecorded, tryBackupKey, verifyBackup } from './backup-checks.js';
+import type { Performer } from './perform.js';
 import type { TunnelledCluster } from './tunnelled-cluster.js';
 
 const POLL_MS = 500;
+/** A record passes through them in this order. */
+const STAGES: readonly DeployRecord['stage'][] = ['copied', 'founding', 'founded'];
 const LATE = {
   member: 'is not ready in time. Check that the members reach each other at their peer ports, or raise --wait',
   backup: 'has recorded nothing in time. Check that it reaches the members and its destination, or raise --wait',
@@ -52,7 +58,7 @@ export interface DeploymentContext {
   readonly debian: Uint8Array | undefined;
 }
 
-export class Deployment {
+export class Deployment implements Performer<Step> {
   readonly #context: DeploymentContext;
   /** Those that this run has written. */
   readonly #records: Map<string, DeployRecord> = new Map();
@@ -61,7 +67,10 @@ export class Deployment {
     this.#context = context;
   }
 
-  /** @returns sentences for the operator. @throws Error */
+  describe(step: Step): string {
+    return describeStep(step);
+  }
+
   async perform(step: Step): Promise<readonly string[]> {
     const { folder, cluster, debian, invocation, wanted } = this.#context;
     switch (step.kind) {
@@ -111,7 +120,18 @@ export class Deployment {
   }
 
   async #record(service: Service, change: Partial<DeployRecord>): Promise<void> {
-    const record = { ...this.#recordOf(service), ...change, deployment: this.#context.id };
+    const before = this.#recordOf(service);
+    const record = { ...before, ...change, deployment: this.#context.id };
+    const { previousConfig } = record.pending ?? {};
+    assert(STAGES.indexOf(record.stage) >= STAGES.indexOf(before.stage), 'a machine forgets that its cluster may run');
+    assert(
+      Object.keys(before.files).every((path) => record.files[path]?.length),
+      'a machine forgets a deployed file',
+    );
+    assert(
+      previousConfig === undefined || !mayBootstrap(previousConfig),
+      'the previous settings could create a cluster',
+    );
     await writeRecord(this.#shell(service), service, record);
     this.#records.set(service.name, record);
   }

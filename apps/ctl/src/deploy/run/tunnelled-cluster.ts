@@ -14,7 +14,8 @@ import { hostOf, portOf } from '../../formats/member-address.js';
 import { get } from '../../session/http.js';
 import { readTls } from '../../session/settings.js';
 import type { ClusterFacts, Found, Service } from '../plan/model.js';
-import type { RemoteShell } from '../remote/ssh.js';
+import { relay } from '../remote/relay.js';
+import type { RemoteShell } from '../remote/remote-shell.js';
 
 /** It includes starting `ssh`, perhaps through a jump host. */
 const MIN_TIMEOUT_MS = 15_000;
@@ -43,7 +44,7 @@ export class TunnelledCluster implements Disposable {
     const { clientUrl } = this.#folder.state.members.find((each) => each.name === name)!;
     const { certFile, keyFile, caFile } = this.#folder.holder(ADMIN, 'client');
     const files = readTls({ cert: certFile, key: keyFile, ca: caFile, isInsecure: false })!;
-    const server = createServer((socket) => shell.relay(socket, hostOf(clientUrl), portOf(clientUrl)));
+    const server = createServer((socket) => relay(shell.target, socket, hostOf(clientUrl), portOf(clientUrl)));
     await once(server.listen(0, '127.0.0.1'), 'listening');
     this.#tunnels.set(name, {
       server,

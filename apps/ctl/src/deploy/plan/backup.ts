@@ -1,0 +1,58 @@
+import { DEPLOY_FILE } from '../../cluster-folder/names.js';
+import type { Situation } from './situation.js';
+import type { Plan, Step } from './steps.js';
+import { isFirstStart, isRestartPending, requiresRestart, updateSteps } from './update.js';
+
+/**
+ * Updates and starts the backup service.
+ *
+ * @param earlier      the steps of the members, one of which may share its machine
+ * @param createsUser  whether those steps enable authentication, and so create the backup's user
+ */
+export function planBackup(situation: Situation, earlier: readonly Step[], createsUser: boolean): Partial<Plan> {
+  const [left, warnings]: [string[], string[]] = [[], []];
+  const { wanted, targets, members, cluster, options } = situation;
+  const target = targets.find(({ service }) => service.role === 'backup');
+  if (cluster?.isAuthEnabled === false && !createsUser) {
+    warnings.push(`Authentication is disabled. To enable it, run \`${wanted.command('cluster enable-auth')}\``);
+  }
+  if (!wanted.services.some(({ role }) => role === 'backup')) {
+    warnings.push(
+      `This command manages no backup, because the folder has none in ${DEPLOY_FILE}. Unless you run one yourself, see docs/guides/back-up-and-restore.md`,
+    );
+  }
+  if (target === undefined) return { warnings };
+  const { service, facts, isRunning, title } = target;
+  const user = wanted.backupUser;
+  if (user === undefined || (!createsUser && cluster?.isAuthEnabled === true && !cluster.users.includes(user))) {
+    const cause = user === undefined ? `${service.source} has no certificate` : `its user ${user} has been deleted`;
+    const issue = wanted.command('cert issue NAME --role root');
+    left.push(
+      `${title} was not deployed, because ${cause}. Run \`${issue}\` with a new name, and set backup-client: NAME in ${DEPLOY_FILE}`,
+    );
+    return { left, warnings };
+  }
+  const neighbour = members.find(
+    (each) => each.service.machine === service.machine && each.facts.device === facts.device,
+  );
+  if (neighbour !== undefined && service.dataDirectory !== undefined) {
+    warnings.push(
+      `The backup shares the disk of ${neighbour.service.name}, and would be lost with it. Choose another place in ${DEPLOY_FILE}`,
+    );
+  }
+  const steps = [...updateSteps(situation, target, 'founded', earlier)];
+  const isFirst = isFirstStart(target);
+  const isDue = isRunning
+    ? requiresRestart([...earlier, ...steps], target) || isRestartPending(target) || facts.state === 'crashed'
+    : isFirst || options.start.includes(service.name);
+  if (isDue) steps.push({ kind: 'start-backup', service, isFirst });
+  else if (!isRunning) {
+    // With a pending restart, it has failed instead of being stopped on purpose.
+    const list = facts.record?.pending === undefined ? warnings : left;
+    list.push(`${title} is stopped. To start it, add --start ${service.name}`);
+  }
+  if (isFirst && !createsUser) {
+    warnings.push(`${title} is new. If an earlier backup was lost, its restore points are gone`);
+  }
+  return { steps, left, warnings };
+}

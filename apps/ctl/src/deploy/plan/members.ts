@@ -1,0 +1,66 @@
+import type { Service } from './model.js';
+import { keepsQuorum } from './quorum.js';
+import type { Situation, Target } from './situation.js';
+import type { Plan, Step } from './steps.js';
+import { isRestartPending, requiresRestart, updateSteps } from './update.js';
+
+/** Starts the new and the named members of an existing cluster, and updates the others one at a time. */
+export function planMembers(situation: Situation): Plan {
+  const steps: Step[] = [];
+  const [refusals, left, warnings]: [string[], string[], string[]] = [[], [], []];
+  const { wanted, members, options, cluster } = situation;
+  const upgraded = members.filter(({ facts }) => facts.data !== undefined && facts.package !== undefined);
+  const source = members.find(({ isReady, member }) => isReady && member?.isLearner === false);
+  // Once a member has the package, the snapshot of the interrupted run is the better one.
+  if (upgraded.length > 0 && upgraded.every(({ facts }) => facts.package!.change !== 'none')) {
+    if (source !== undefined) steps.push({ kind: 'snapshot', service: source.service });
+    else warnings.push('No snapshot can be saved before the upgrade, because no member is ready');
+  }
+  const isNew = ({ member }: Target): boolean => member?.hasStarted === false;
+  const starting = members.filter(
+    (each) => isNew(each) || (!each.isRunning && options.start.includes(each.service.name)),
+  );
+  for (const target of starting) steps.push(...updateSteps(situation, target, 'founded', steps));
+  // One that is receiving its data would have to begin again.
+  const isJoining = (target: Target): boolean =>
+    ['starting', 'active'].includes(target.facts.state) && !requiresRestart(steps, target);
+  const servicesOf = (all: readonly Target[]): Service[] => all.map(({ service }) => service);
+  const [awaited, services] = [starting.filter(isJoining), starting.filter((each) => !isJoining(each))];
+  if (starting.length > 0) steps.push({ kind: 'start', services: servicesOf(services), awaited: servicesOf(awaited) });
+
+  const ready = new Set(
+    members.filter((each) => each.isReady || starting.includes(each)).map(({ service }) => service.name),
+  );
+  // A member that has failed comes first, so that a second run cannot break another one. The leader comes last.
+  const rank = ({ isReady, member }: Target): number =>
+    !isReady ? 0 : member?.isLearner ? 1 : member?.id === cluster?.leader ? 3 : 2;
+  for (const target of members.filter((each) => !starting.includes(each)).sort((a, b) => rank(a) - rank(b))) {
+    const { service, isRunning, isReady, title } = target;
+    steps.push(...updateSteps(situation, target, 'founded', steps));
+    if (!isRunning) left.push(`${title} is stopped. To start it, add --start ${service.name}`);
+    else if (requiresRestart(steps, target) || isRestartPending(target)) {
+      if (!options.allowsDowntime && !keepsQuorum(wanted, cluster, ready, service)) {
+        refusals.push(
+          `${title} needs a restart, during which the others have no quorum. ${quorumRemedy(situation, ready)}`,
+        );
+      }
+      steps.push({ kind: 'restart', service });
+      ready.add(service.name);
+    } else if (!isReady && cluster !== undefined) left.push(`${title} is not ready. Run \`kontikictl doctor\``);
+    else if (!isReady) steps.push({ kind: 'start', services: [], awaited: [service] });
+  }
+  for (const { name } of wanted.members.filter(
+    (each) => !wanted.services.some((service) => service.name === each.name),
+  )) {
+    warnings.push(`${name} has no subfolder, so it is not deployed, and does not count towards the quorum`);
+  }
+  return { refusals, steps, left, warnings };
+}
+
+function quorumRemedy({ wanted, members }: Situation, ready: ReadonlySet<string>): string {
+  const stopped = members.filter(({ isRunning }) => !isRunning).map(({ service }) => service.name);
+  const down = wanted.members.map(({ name }) => name).filter((name) => !ready.has(name));
+  if (down.length === 0) return 'To accept that, add --allow-downtime';
+  if (down.every((name) => stopped.includes(name))) return `Add --start ${down.join()}`;
+  return `First repair ${down.join(', ')}, or add --allow-downtime`;
+}

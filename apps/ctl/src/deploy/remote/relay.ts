@@ -1,0 +1,24 @@
+import type { Socket } from 'node:net';
+import { shellWord } from '@kontiki/diagnosis/shell';
+import relayScript from './scripts/relay.sh?raw';
+import { READY, type SshTarget, startSsh } from './ssh.js';
+
+const ONE_LINE = relayScript.match(/^[^#\n].*/gm)!.join('; ');
+
+/** Connects a socket to a port that the machine can reach. Hardened SSH servers forbid forwarding, so bash does it. */
+export function relay(target: SshTarget, socket: Socket, host: string, port: number): void {
+  const words = ['bash', '-c', ONE_LINE, 'bash', host, String(port), READY];
+  const ssh = startSsh(target, 'no', words.map(shellWord).join(' '));
+  let front = '';
+  const skipFront = (chunk: Buffer): void => {
+    front += chunk.toString('latin1');
+    // The client speaks first, so nothing follows that line yet.
+    if (!front.endsWith(`${READY}\n`)) return;
+    ssh.stdout.off('data', skipFront).pipe(socket).pipe(ssh.stdin);
+  };
+  ssh.stdout.on('data', skipFront);
+  ssh.stderr.resume();
+  ssh.on('error', () => socket.destroy()).on('close', () => socket.end().resume());
+  // The client reports a broken connection.
+  socket.on('error', () => {}).on('close', () => ssh.kill());
+}

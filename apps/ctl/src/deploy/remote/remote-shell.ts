@@ -1,0 +1,116 @@
+/*
+ * Sends scripts to `scripts/serve.sh`, which runs them as root on a machine.
+ */
+import type { ChildProcessWithoutNullStreams } from 'node:child_process';
+import { once } from 'node:events';
+import serve from './scripts/serve.sh?raw';
+import { READY, SSH_FAILED, type SshTarget, startSsh, UnreachableError } from './ssh.js';
+import { type AskPassword, BECOME_ROOT, PASSWORD_PROMPT, SudoDialogue } from './sudo.js';
+
+const HEARTBEAT_MS = 20_000;
+const MAX_ERROR_CHARACTERS = 4096;
+
+export interface ShellOptions extends Omit<SshTarget, 'machine'> {
+  readonly askPassword: AskPassword;
+}
+
+/** A root shell on one machine. While it is open, no other deployment gets one. */
+export class RemoteShell implements AsyncDisposable {
+  readonly target: SshTarget;
+  readonly #ssh: ChildProcessWithoutNullStreams;
+  readonly #chunks: AsyncIterator<Buffer>;
+  readonly #closed: Promise<unknown>;
+  #buffer: Buffer = Buffer.alloc(0);
+  #errors = '';
+  #heartbeat: NodeJS.Timeout | undefined;
+  #queue: Promise<unknown> = Promise.resolve();
+
+  private constructor(machine: string, { user, controlPath, askPassword }: ShellOptions) {
+    this.target = { machine, user, controlPath };
+    const sudo = new SudoDialogue(machine, askPassword);
+    this.#ssh = startSsh(this.target, 'yes', BECOME_ROOT);
+    this.#chunks = this.#ssh.stdout[Symbol.asyncIterator]();
+    this.#closed = once(this.#ssh, 'close').catch((error: Error) => {
+      this.#errors = `${error.message}: install the OpenSSH client`;
+    });
+    this.#ssh.stderr.setEncoding('utf8').on('data', (text: string) => {
+      this.#errors = (this.#errors + text).slice(-MAX_ERROR_CHARACTERS);
+      if (this.#heartbeat !== undefined || !this.#errors.includes(PASSWORD_PROMPT)) return;
+      this.#errors = this.#errors.replace(PASSWORD_PROMPT, '');
+      void sudo.answer(this.#ssh.stdin);
+    });
+  }
+
+  /** @throws UnreachableError; Error if the user cannot become root, or another deployment is running */
+  static async open(machine: string, options: ShellOptions): Promise<RemoteShell> {
+    const shell = new RemoteShell(machine, options);
+    try {
+      while (!(await shell.#readLine()).endsWith(READY));
+    } catch (cause) {
+      if (shell.#ssh.exitCode === SSH_FAILED || shell.#ssh.pid === undefined) throw cause;
+      const remedy =
+        'Check the password. The user must be root, or may run any command with sudo, without `requiretty`';
+      throw new Error(`cannot become root on ${machine}: ${(cause as Error).message}\n${remedy}`, { cause });
+    }
+    shell.#ssh.stdin.write(serve);
+    const status = await shell.#readLine();
+    if (status !== 'ok') {
+      await shell[Symbol.asyncDispose]();
+      throw new Error(
+        `another deployment is running on ${machine} (${status}): wait until it has ended. ` +
+          'If none is, two names in the folder lead to this machine: use one of them',
+      );
+    }
+    shell.#errors = '';
+    shell.#heartbeat = setInterval(() => shell.#ssh.stdin.write('\n'), HEARTBEAT_MS).unref();
+    return shell;
+  }
+
+  /**
+   * Runs a bash script, which stops at its first failing command. `$WORK` is a private temporary directory.
+   *
+   * @returns its standard output
+   * @throws Error with its error output; UnreachableError
+   */
+  run(script: string, input: Uint8Array = new Uint8Array()): Promise<Buffer> {
+    const result = this.#queue.then(async () => {
+      this.#ssh.stdin.write(`${Buffer.byteLength(script)} ${input.length}\n${script}`);
+      this.#ssh.stdin.write(input);
+      const [code, outBytes = 0, errorBytes = 0] = (await this.#readLine()).split(' ').map(Number);
+      const [out, errors] = [await this.#read(outBytes), await this.#read(errorBytes)];
+      if (code === 0) return out;
+      throw new Error(errors.toString().trim().slice(-MAX_ERROR_CHARACTERS) || `a command exited with ${code}`);
+    });
+    this.#queue = result.catch(() => undefined);
+    return result;
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    clearInterval(this.#heartbeat);
+    this.#ssh.stdin.end();
+    while (!(await this.#chunks.next()).done);
+    await this.#closed;
+  }
+
+  async #readLine(): Promise<string> {
+    while (!this.#buffer.includes('\n')) await this.#receive();
+    return (await this.#read(this.#buffer.indexOf('\n') + 1)).toString().trimEnd();
+  }
+
+  async #read(length: number): Promise<Buffer> {
+    while (this.#buffer.length < length) await this.#receive();
+    const bytes = this.#buffer.subarray(0, length);
+    this.#buffer = this.#buffer.subarray(length);
+    return bytes;
+  }
+
+  async #receive(): Promise<void> {
+    const { done, value } = await this.#chunks.next();
+    if (!done) {
+      this.#buffer = Buffer.concat([this.#buffer, value]);
+      return;
+    }
+    await this.#closed;
+    throw new UnreachableError(this.#errors.trim() || 'the SSH connection has ended');
+  }
+}

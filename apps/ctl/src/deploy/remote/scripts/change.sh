@@ -1,0 +1,50 @@
+# shellcheck shell=bash
+# Functions that change a machine. Each can be repeated.
+
+# replace_file PATH: writes standard input to a private file, in one step and durably.
+replace_file() (
+  umask 077
+  directory=$(dirname "$1")
+  mkdir -p "$directory" && cat > "$1.new" && sync "$1.new" && mv -f "$1.new" "$1" && sync "$directory"
+)
+
+# write_root_file PATH BASE64
+write_root_file() { base64 -d <<< "$2" | replace_file "$1"; }
+
+# write_service_file PATH BASE64: root must not follow a link that the service's user has placed in its own directory.
+write_service_file() {
+  base64 -d <<< "$2" | runuser -u kontiki -- bash -c "$(declare -f replace_file); replace_file \"\$1\"" bash "$1"
+}
+
+service_directory() { install -d -m 700 -o kontiki -g kontiki "$1"; }
+
+# backup_directory PATH: creates it, or takes over an empty one, such as a new disk.
+backup_directory() {
+  if [ ! -e "$1" ] || [ -z "$(ls -A -I lost+found "$1")" ]; then service_directory "$1"; fi
+}
+
+# use_config VARIABLES_FILE CONFIG_FILE
+use_config() {
+  touch "$1"
+  if [ "$(grep ETCD_CONFIG_FILE= "$1" | tail -n 1)" != "ETCD_CONFIG_FILE=$2" ]; then
+    printf '\nETCD_CONFIG_FILE=%s\n' "$2" >> "$1"
+    sync "$1"
+  fi
+}
+
+# Installs the Debian package that is the input.
+install_package() {
+  mv "$WORK/input" "$WORK/kontiki.deb"
+  touch "$WORK/input"
+  cd "$WORK" || exit
+  # On Ubuntu, needrestart would restart the member without regard for the quorum.
+  export DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1
+  apt-get install --yes --quiet --reinstall --allow-downgrades --no-remove \
+    -o DPkg::Lock::Timeout=300 -o APT::Sandbox::User=root ./kontiki.deb < /dev/null >&2
+}
+
+# restart_unit UNIT: starts or restarts it, and does not wait.
+restart_unit() {
+  systemctl enable --quiet "$1"
+  systemctl restart --no-block "$1"
+}
