@@ -16,7 +16,7 @@ import { flagHint, separatorHint } from './commands/flag-hints.js';
 import { quote } from './formats/go/quote.js';
 import { Exit, ExitCode } from './process/exit.js';
 import type { Host } from './process/host.js';
-import { errorText, hintText, inPlainWords } from './session/explain.js';
+import { errorText, inPlainWords, showHint } from './session/explain.js';
 
 /**
  * Runs one command line.
@@ -56,7 +56,7 @@ async function dispatch(root: Command, host: Host, onStart?: (command: Command) 
     host.stdout.write(helpText(resolved));
     const hint =
       command.load === undefined ? subcommandHint(resolved, parsed.args) : separatorHint(resolved, parsed.args);
-    if (hint !== undefined && host.stderr.isTerminal) host.stderr.write(hintText(hint, host.name));
+    showHint(host, hint);
     return ExitCode.Success;
   }
   const problem = command.check?.(parsed.args, pathOf(resolved));

@@ -185,3 +185,50 @@ describe('the hint for a flag', () => {
     expect(await follow(`get a ${/-w \w+/.exec(hint)![0]}`)).toBe('a\n1\n');
   });
 });
+
+describe('a command that succeeds, but was probably meant otherwise', () => {
+  beforeEach(async () => void (await client.put('config/colour', 'blue')));
+
+  it.each([
+    'get config/',
+    'get config',
+    'get config/*',
+    'get config/* --prefix',
+    'get *',
+    'del config/',
+    'del config/*',
+  ])('%s leads to the keys, and only on a terminal', async (line) => {
+    const [remedy] = await remediesOf(line);
+    expect(await follow(remedy?.replace("''", ''))).toContain('config/colour');
+    expect(await piped(line)).toEqual({ ...(await typed(line)), stderr: '' });
+  });
+
+  it.each(['get config/colour', 'get config/ --prefix', 'get other/ --prefix', 'get a/ b/', 'del none', 'put a/ b'])(
+    '%s gets no hint',
+    async (line) => expect((await typed(line)).stderr).toBe(''),
+  );
+
+  it('does not put an unusual key into a command', async () => {
+    expect(await remediesOf('get $(x)%s/')).toEqual(['get PREFIX --prefix --keys-only']);
+  });
+
+  it('watch of a folder names --prefix', async () => {
+    await client.put('config/colour', 'red');
+    await client.compact((await client.put('config/colour', 'green')).revision);
+    expect(await remediesOf('watch config/ --rev=1')).toContain('get config/ --prefix --keys-only');
+  });
+
+  it('put with further words stores the first, and says so', async () => {
+    expect(await typed('put msg hello world')).toMatchObject({ code: 0, stdout: 'OK\n' });
+    expect((await client.get('msg'))?.value).toBe('hello');
+    expect(await remediesOf('put msg hello world')).toEqual(["put KEY 'TWO WORDS'"]);
+    expect((await piped('put msg hello world')).stderr).toBe('');
+    expect(await remediesOf('put msg hello EX 10')).toEqual(await remediesOf('put msg hello --ttl=10'));
+  });
+
+  it('version names Kontiki, and keeps its lines', async () => {
+    expect(await hintOf('version')).toContain('Kontiki');
+    expect(await piped('version')).toEqual({ ...(await typed('version')), stderr: '' });
+    expect(await follow((await remediesOf('version'))[0])).toContain('Kontiki Version');
+  });
+});

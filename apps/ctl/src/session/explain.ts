@@ -79,3 +79,8 @@ export function errorText(
 export function hintText(remedy: string, name: string): string {
   return `Hint: ${remedy.replaceAll('%s', name)}\n`;
 }
+
+/** Scripts get no hints. @param hint  `%s` stands for the program */
+export function showHint({ stderr, name }: Pick<Host, 'stderr' | 'name'>, hint: string | undefined): void {
+  if (hint !== undefined && stderr.isTerminal) stderr.write(hintText(hint, name));
+}

@@ -7,6 +7,7 @@ import type { ServerLogger } from '@kontiki/daemon/log';
 import { CleanupStack } from '@kontiki/daemon/process';
 import { systemClock } from '@kontiki/std/node';
 import type { ServerOptions } from '../config/options.js';
+import { rootPage } from '../console/root-page.js';
 import type { LocalMember } from '../member/local-member.js';
 import { preloadModules } from '../member/preload.js';
 import { systemPorts } from '../member/system-ports.js';
@@ -130,7 +131,7 @@ export async function startServer(
       context,
       network,
       serving,
-      new Map([['/self-report', report], ...(modules.profiles?.routes ?? []), ...page]),
+      new Map([['/self-report', report], ['/', rootPage], ...(modules.profiles?.routes ?? []), ...page]),
     );
     return {
       member,

@@ -5,6 +5,7 @@ export const concurrencyCommands: readonly Command[] = [
   {
     use: 'lock <lockname> [exec-command arg1 arg2 ...]',
     summary: 'Acquires a lock and holds it, or runs a command under it',
+    examples: `kontikictl lock jobs/report -- ./write-report --daily`,
     group: GROUPS.concurrency,
     flags: [
       { name: 'ttl', type: 'int', initial: 10, usage: 'seconds until the lock is released if this program dies' },

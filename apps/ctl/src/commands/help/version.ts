@@ -1,4 +1,5 @@
 import type { Run } from '../../command-line/command.js';
+import { showHint } from '../../session/explain.js';
 
 /** The release of etcdctl whose commands these are. Scripts read the lines. */
 const ETCDCTL_VERSION = '3.7.4';
@@ -10,8 +11,9 @@ export const version: Run = async ({ host }) => {
   const api = ETCDCTL_VERSION.split('.').slice(0, 2).join('.');
   const tool = host.name === 'etcdutl' ? 'etcdutl' : 'etcdctl';
   host.stdout.write(`${tool} version: ${ETCDCTL_VERSION}\nAPI version: ${api}\n`);
-  // The output of the command `version` is exactly etcdctl's.
-  if (host.words[0] !== '--version') return;
   const build = typeof KONTIKICTL_BUILD === 'undefined' ? { version: 'unbuilt', id: 'unbuilt' } : KONTIKICTL_BUILD;
-  host.stdout.write(`Kontiki Version: ${build.version}\nKontiki Build: ${build.id}\n`);
+  // The output of the command `version` is exactly etcdctl's.
+  if (host.words[0] === '--version')
+    host.stdout.write(`Kontiki Version: ${build.version}\nKontiki Build: ${build.id}\n`);
+  else showHint(host, `this is Kontiki ${build.version}, which replaces that version of ${tool}; see "%s --version"`);
 };

@@ -31,6 +31,10 @@ export const keyCommands: readonly Command[] = [
     ...GET,
     takesKey: true,
     summary: 'Prints a key or a range of keys',
+    examples: `kontikictl get config/colour --print-value-only
+kontikictl get config/ --prefix
+kontikictl get '' --prefix --keys-only
+kontikictl get config/colour --rev=42`,
     group,
     endsWithOutput: true,
     load: async () => (await import('./get.js')).get,
@@ -39,6 +43,9 @@ export const keyCommands: readonly Command[] = [
     ...PUT,
     takesKey: true,
     summary: 'Sets a key',
+    examples: `kontikictl put config/greeting 'hello world'
+kontikictl put config/app.json < app.json
+kontikictl put services/web/1 10.0.0.5:8080 --lease=694d77aa9e38260f`,
     description: PUT_DESCRIPTION,
     group,
     load: async () => (await import('./put.js')).put,
@@ -47,6 +54,8 @@ export const keyCommands: readonly Command[] = [
     ...DELETE,
     takesKey: true,
     summary: 'Deletes a key or the range [key, range_end)',
+    examples: `kontikictl del config/colour
+kontikictl del config/ --prefix --prev-kv`,
     group,
     load: async () => (await import('./del.js')).del,
   },
@@ -71,6 +80,9 @@ export const watchCommand: Command = {
   takesKey: true,
   use: 'watch [options] [key or prefix] [range_end] [--] [exec-command arg1 arg2 ...]',
   summary: 'Watches keys and prints each change, or runs a command for it',
+  examples: `kontikictl watch config/ --prefix
+kontikictl watch config/colour --rev=42 --prev-kv
+kontikictl watch config/ --prefix -- ./reload`,
   group,
   flags: WATCH_FLAGS,
   endsWithOutput: true,
@@ -80,6 +92,9 @@ export const watchCommand: Command = {
 export const leaseCommand: Command = {
   use: 'lease <subcommand>',
   summary: 'Manages leases',
+  examples: `kontikictl lease grant 60
+kontikictl put session/ann online --lease=694d77aa9e38260f
+kontikictl lease keep-alive 694d77aa9e38260f`,
   group,
   commands: [
     {

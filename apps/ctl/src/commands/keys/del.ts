@@ -4,7 +4,9 @@ import type { Flags } from '../../command-line/flag.js';
 import { quote } from '../../formats/go/quote.js';
 import { badArguments } from '../../process/exit.js';
 import type { Host } from '../../process/host.js';
+import { showHint } from '../../session/explain.js';
 import { exitWith, withSession } from '../with-session.js';
+import { prefixHint } from './hints.js';
 import { checkRangeFlags, keyRange } from './range.js';
 
 /** In which a user may still end the program. */
@@ -15,6 +17,7 @@ export const del: Run = async (invocation) => {
   await withSession(invocation, async ({ session, print, limited }) => {
     const response = await session.call(rpc.KVDefinition.methods.deleteRange, request, limited).catch(exitWith());
     print.show('delete', { response });
+    if (response.deleted === 0) showHint(invocation.host, prefixHint(invocation));
   });
 };
 

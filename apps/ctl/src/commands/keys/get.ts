@@ -4,8 +4,10 @@ import type { Flags } from '../../command-line/flag.js';
 import { badArguments, Exit, ExitCode } from '../../process/exit.js';
 import { toCallError } from '../../session/call-error.js';
 import { isSerializable } from '../../session/consistency.js';
+import { showHint } from '../../session/explain.js';
 import type { Session } from '../../session/session.js';
 import { exitWith, withSession } from '../with-session.js';
+import { prefixHint } from './hints.js';
 import { checkRangeFlags, keyRange } from './range.js';
 
 const { SortOrder, SortTarget } = { SortOrder: rpc.RangeRequest_SortOrder, SortTarget: rpc.RangeRequest_SortTarget };
@@ -39,6 +41,8 @@ export const get: Run = async (invocation) => {
       throw badArguments('print-value-only is only for `--write-out=simple`');
     }
     print.show('get', { response, isValueOnly });
+    // A script that reads a missing key has usually redirected only the standard output.
+    if (response.count === 0) showHint(invocation.host, prefixHint(invocation, invocation.host.stdout.isTerminal));
   });
 };
 

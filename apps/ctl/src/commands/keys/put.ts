@@ -5,7 +5,9 @@ import { parseInt64 } from '../../formats/go/integer.js';
 import { toBytes } from '../../formats/text.js';
 import { badArguments } from '../../process/exit.js';
 import { type Input, MAX_INPUT_BYTES } from '../../process/host.js';
+import { showHint } from '../../session/explain.js';
 import { exitWith, withSession } from '../with-session.js';
+import { extraWordsHint } from './hints.js';
 
 export const put: Run = async (invocation) => {
   const request = await putRequest(
@@ -17,6 +19,7 @@ export const put: Run = async (invocation) => {
   await withSession(invocation, async ({ session, print, limited }) => {
     const response = await session.call(rpc.KVDefinition.methods.put, request, limited).catch(exitWith());
     print.show('put', { response });
+    showHint(invocation.host, extraWordsHint(invocation.args));
   });
 };
 

@@ -11,8 +11,10 @@ import { badArguments, Exit, ExitCode } from '../../process/exit.js';
 import type { Host } from '../../process/host.js';
 import { aborted } from '../../session/aborted.js';
 import { failedWith } from '../../session/error-kinds.js';
+import { showHint } from '../../session/explain.js';
 import { type Connected, withLongSession } from '../with-session.js';
 import { WATCH_FLAGS } from './flags.js';
+import { prefixHint } from './hints.js';
 import { type WatchArguments, watchArguments } from './watch-arguments.js';
 import { splitWords } from './words.js';
 
@@ -28,6 +30,7 @@ export const watch: Run = async (invocation) => {
   if (flags.isOn('interactive'))
     return withLongSession(invocation, (connected) => watchTyped(connected, invocation, env));
   const what = watchArguments(args, host.words, env);
+  showHint(host, prefixHint({ args: what.range, flags }));
   await withLongSession(invocation, (connected) => follow(watchRequest(what, flags), what, connected, host));
   throw new Exit(ExitCode.Interrupted, 'watch is canceled by the server');
 };
