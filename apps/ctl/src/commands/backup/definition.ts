@@ -1,8 +1,8 @@
+import { IDENTITY_FILE, RECIPIENT, s3Flags, TEMP_DIR } from '../../backup/locations/flags.js';
 import type { Command } from '../../command-line/command.js';
 import type { Flag } from '../../command-line/flag.js';
 import { GROUPS } from '../groups.js';
 import { newMemberFlags } from '../offline/definition.js';
-import { IDENTITY_FILE, RECIPIENT, s3Flags, TEMP_DIR } from '../storage/flags.js';
 
 /** For every command that reads a backup. */
 const FROM: readonly Flag[] = [

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { fromLatin1, toLatin1 } from '@kontiki/std';
 import { systemClock } from '@kontiki/std/node';
 import { TransferError } from '@kontiki/transfer';
+import { fetchPoint } from '../../backup/locations/fetch-point.js';
 import { type KeySelector, outermost } from '../../backup/read/key-selection.js';
 import { isRelativePoint } from '../../backup/read/point.js';
 import { type KeyState, readKeys } from '../../backup/read/prefix-state.js';
@@ -21,7 +22,6 @@ import { openProgress } from '../../process/progress.js';
 import { listQuotas, withRateDelay } from '../../session/bulk-writes.js';
 import { failedWith } from '../../session/error-kinds.js';
 import { withSession } from '../with-session.js';
-import { fetchPoint } from './fetch-point.js';
 import { selectorsOf } from './flag-values.js';
 
 const ENDED_LEASES: readonly EndedLeases[] = ['skip', 'grant', 'detach'];

@@ -1,8 +1,8 @@
 import { readCatalog } from '../../backup/catalog.js';
 import { listBackup } from '../../backup/listing.js';
+import { openBackup } from '../../backup/locations/open.js';
 import type { Run } from '../../command-line/command.js';
 import { offlinePrinter } from '../offline/run-offline.js';
-import { openBackup } from '../storage/open.js';
 import { withReasons } from './exit-with.js';
 
 export const list: Run = withReasons(async (invocation) => {

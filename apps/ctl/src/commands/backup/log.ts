@@ -1,13 +1,13 @@
 import { kv } from '@kontiki/proto';
 import { formatTime } from '../../backup/format-time.js';
 import { describeBreak } from '../../backup/histories.js';
+import { chainOf, openBackup, pointOf } from '../../backup/locations/open.js';
 import { BackupReader } from '../../backup/read/backup-reader.js';
 import { type LoggedChange, readLog } from '../../backup/read/change-log.js';
 import type { Run } from '../../command-line/command.js';
 import { forCell, toText } from '../../formats/text.js';
 import { badArguments, Exit, ExitCode } from '../../process/exit.js';
 import { offlinePrinter } from '../offline/run-offline.js';
-import { chainOf, openBackup, pointOf } from '../storage/open.js';
 import { withReasons } from './exit-with.js';
 import { selectorsOf } from './flag-values.js';
 

@@ -1,10 +1,10 @@
 import { systemClock } from '@kontiki/std/node';
+import { openBackup } from '../../backup/locations/open.js';
 import { pruneBackup } from '../../backup/prune.js';
 import type { Run } from '../../command-line/command.js';
 import { humanBytes } from '../../formats/human-bytes.js';
 import { badArguments } from '../../process/exit.js';
 import { StatusLine } from '../../process/status-line.js';
-import { openBackup } from '../storage/open.js';
 import { withReasons } from './exit-with.js';
 import { keepOf } from './flag-values.js';
 

@@ -1,5 +1,7 @@
 import { restoreSnapshot } from '@kontiki/datadir/offline';
 import { formatTime } from '../../backup/format-time.js';
+import { fetchPoint } from '../../backup/locations/fetch-point.js';
+import { besideDataDirectory, pointOf } from '../../backup/locations/open.js';
 import type { Position } from '../../backup/read/find-point.js';
 import { formatExactPoint, isRelativePoint } from '../../backup/read/point.js';
 import { defaultBump } from '../../backup/read/revision-bump.js';
@@ -9,9 +11,7 @@ import { badArguments } from '../../process/exit.js';
 import { newMemberFlags } from '../offline/definition.js';
 import { runOffline } from '../offline/run-offline.js';
 import { newMemberOptions } from '../offline/snapshot.js';
-import { besideDataDirectory, pointOf } from '../storage/open.js';
 import { withReasons } from './exit-with.js';
-import { fetchPoint } from './fetch-point.js';
 
 const DIRECTORY_FLAGS = [...newMemberFlags.map(({ name }) => name), 'bump-revision', 'mark-compacted', 'users-from'];
 const CLUSTER_FLAGS = ['prefix', 'exact-key', 'apply', 'plan', 'ended-leases'];

@@ -1,5 +1,6 @@
 import type { Logger } from '@kontiki/std';
 import { systemClock } from '@kontiki/std/node';
+import { isUrl, openEncryptor, openStorage, scratchOf } from '../../backup/locations/open.js';
 import { serveMetrics, writeMetrics } from '../../backup/metrics.js';
 import { compress } from '../../backup/storage/compression.js';
 import { ClusterSource } from '../../backup/write/cluster-source.js';
@@ -13,7 +14,6 @@ import { Log } from '../../process/log.js';
 import { StatusLine } from '../../process/status-line.js';
 import { fetchMetrics } from '../../session/metrics.js';
 import { Session } from '../../session/session.js';
-import { isUrl, openEncryptor, openStorage, scratchOf } from '../storage/open.js';
 import { prepare } from '../with-session.js';
 import { withReasons } from './exit-with.js';
 import { keepOf } from './flag-values.js';

@@ -1,11 +1,11 @@
 import { describeBreak, findBreaks } from '../../backup/histories.js';
+import { openBackup } from '../../backup/locations/open.js';
 import { describeRanges, hasSeveralChains } from '../../backup/restorable.js';
 import { verifyBackup } from '../../backup/verify.js';
 import type { Run } from '../../command-line/command.js';
 import { ageText } from '../../printers/age-text.js';
 import { Exit, ExitCode } from '../../process/exit.js';
 import { openProgress } from '../../process/progress.js';
-import { openBackup } from '../storage/open.js';
 import { withReasons } from './exit-with.js';
 
 /** The limit of the alert `KontikiBackupOld`. A running backup adds a point every minute, even if nothing changes. */

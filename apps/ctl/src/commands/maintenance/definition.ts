@@ -1,8 +1,8 @@
+import { RECIPIENT, s3Flags } from '../../backup/locations/flags.js';
 import type { Command } from '../../command-line/command.js';
 import type { Flag } from '../../command-line/flag.js';
 import { GROUPS } from '../groups.js';
 import { defragFlags, snapshotFileCommands } from '../offline/definition.js';
-import { RECIPIENT, s3Flags } from '../storage/flags.js';
 
 const group = GROUPS.cluster;
 const CLUSTER: Flag = { name: 'cluster', type: 'bool', usage: 'use all members of the cluster, not only --endpoints' };

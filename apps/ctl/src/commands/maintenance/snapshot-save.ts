@@ -1,9 +1,9 @@
+import { openSnapshotTarget } from '../../backup/locations/snapshot-object.js';
 import type { Run } from '../../command-line/command.js';
 import { badArguments } from '../../process/exit.js';
 import { Session } from '../../session/session.js';
 import { interrupted, receive, writeFile } from '../../snapshot/download.js';
 import { chooseSnapshotSource } from '../../snapshot/snapshot-source.js';
-import { openSnapshotTarget } from '../storage/snapshot-object.js';
 import { prepare } from '../with-session.js';
 
 export const save: Run = async (invocation) => {

@@ -1,7 +1,7 @@
+import { IDENTITY_FILE, s3Flags, TEMP_DIR } from '../../backup/locations/flags.js';
 import type { Command } from '../../command-line/command.js';
 import type { Flag } from '../../command-line/flag.js';
 import { GROUPS } from '../groups.js';
-import { IDENTITY_FILE, s3Flags, TEMP_DIR } from '../storage/flags.js';
 
 /* The commands of etcdutl: they work on files, without a server. */
 

@@ -1,8 +1,8 @@
 import { type RestoreOptions, restoreSnapshot, snapshotStatus } from '@kontiki/datadir/offline';
+import { fetchSnapshot } from '../../backup/locations/snapshot-object.js';
 import type { Invocation, Run } from '../../command-line/command.js';
 import { badArguments, Exit, ExitCode } from '../../process/exit.js';
 import { hintText } from '../../session/explain.js';
-import { fetchSnapshot } from '../storage/snapshot-object.js';
 import { type OfflineOptions, offlinePrinter, runOffline } from './run-offline.js';
 
 const REVISION_HINT =

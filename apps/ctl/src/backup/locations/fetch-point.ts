@@ -1,8 +1,8 @@
-import { BackupReader } from '../../backup/read/backup-reader.js';
-import { openPoint, type PointOptions, type RestorePoint } from '../../backup/read/restore-point.js';
 import type { Invocation } from '../../command-line/command.js';
 import { openProgress } from '../../process/progress.js';
-import { chainOf, openBackup, pointOf } from '../storage/open.js';
+import { BackupReader } from '../read/backup-reader.js';
+import { openPoint, type PointOptions, type RestorePoint } from '../read/restore-point.js';
+import { chainOf, openBackup, pointOf } from './open.js';
 
 /** Reads the files of the point that the flags name. */
 export async function fetchPoint(

@@ -4,16 +4,16 @@ import { dirname } from 'node:path';
 import { decodeSecret } from '@kontiki/daemon/flags';
 import type { FileSystem, Logger } from '@kontiki/std';
 import { nodeFileSystem, systemClock } from '@kontiki/std/node';
-import { BackupError } from '../../backup/errors.js';
-import type { ReaderOptions } from '../../backup/read/backup-reader.js';
-import { type Point, parsePoint } from '../../backup/read/point.js';
-import { DirectoryStorage } from '../../backup/storage/directory-storage.js';
-import type { Decryptor, Encryptor } from '../../backup/storage/encryption.js';
-import type { ScratchSpace } from '../../backup/storage/scratch.js';
-import type { Storage } from '../../backup/storage/storage.js';
 import type { Flags } from '../../command-line/flag.js';
 import { badArguments } from '../../process/exit.js';
 import { Log } from '../../process/log.js';
+import { BackupError } from '../errors.js';
+import type { ReaderOptions } from '../read/backup-reader.js';
+import { type Point, parsePoint } from '../read/point.js';
+import { DirectoryStorage } from '../storage/directory-storage.js';
+import type { Decryptor, Encryptor } from '../storage/encryption.js';
+import type { ScratchSpace } from '../storage/scratch.js';
+import type { Storage } from '../storage/storage.js';
 import { s3Flags } from './flags.js';
 
 /* What the flags of backups name. The libraries for S3 and age are loaded only when they are needed. */
@@ -66,8 +66,8 @@ export async function openStorage(flags: Flags, location: string, logger: Logger
   if (endpoint !== '' && !(/^https?:\/\//.test(endpoint) && URL.canParse(endpoint))) {
     throw badArguments(`--s3-endpoint must be a URL such as https://s3.example.com, not ${endpoint}`);
   }
-  const { createS3Client } = await import('../../backup/storage/s3-client.js');
-  const { S3Storage } = await import('../../backup/storage/s3-storage.js');
+  const { createS3Client } = await import('../storage/s3-client.js');
+  const { S3Storage } = await import('../storage/s3-storage.js');
   const client = await createS3Client({
     endpoint,
     addressingStyle: flags.text('s3-addressing-style'),
@@ -86,7 +86,7 @@ export async function openEncryptor(flags: Flags): Promise<Encryptor | undefined
   // An empty variable in a script must not switch encryption off.
   if (flags.list('recipient').length === 0)
     throw new BackupError('KEY', '--recipient is empty: name a public key of age');
-  return (await import('../../backup/storage/age.js')).ageEncryptor(flags.list('recipient'));
+  return (await import('../storage/age.js')).ageEncryptor(flags.list('recipient'));
 }
 
 /** @throws BackupError `KEY` */
@@ -99,7 +99,7 @@ export async function openDecryptor(flags: Flags): Promise<Decryptor | undefined
       const reason = /AGE-SECRET-KEY-/i.test(path) ? 'it takes the name of a file, not the key' : cause.message;
       throw new BackupError('KEY', `--identity-file cannot be read: ${reason}`);
     });
-  return (await import('../../backup/storage/age.js')).ageDecryptor(path, text);
+  return (await import('../storage/age.js')).ageDecryptor(path, text);
 }
 
 /** @param preferred  directories that are tried before that of the system, unless `--temp-dir` names one */

@@ -3,14 +3,14 @@
  */
 import { basename, dirname } from 'node:path';
 import { nodeFileSystem } from '@kontiki/std/node';
-import { BackupError } from '../../backup/errors.js';
-import { decompressIfNeeded, isCompressed } from '../../backup/storage/compression.js';
-import { Scratch } from '../../backup/storage/scratch.js';
-import { listAll, readUpTo, type Storage } from '../../backup/storage/storage.js';
 import type { Invocation } from '../../command-line/command.js';
 import type { Flags } from '../../command-line/flag.js';
 import { badArguments, Exit, ExitCode } from '../../process/exit.js';
 import { openProgress } from '../../process/progress.js';
+import { BackupError } from '../errors.js';
+import { decompressIfNeeded, isCompressed } from '../storage/compression.js';
+import { Scratch } from '../storage/scratch.js';
+import { listAll, readUpTo, type Storage } from '../storage/storage.js';
 import { besideDataDirectory, isUrl, openDecryptor, openEncryptor, openStorage, scratchOf } from './open.js';
 
 const AGE_MAGIC = 'age-encryption.org/';
