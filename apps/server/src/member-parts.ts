@@ -15,6 +15,7 @@ import type { PeerGuard } from './membership/peer-guard.js';
 import type { Rebuilds, RejoinReadiness } from './membership/rebuilds.js';
 import type { Holdings } from './memory/holdings.js';
 import type { MemoryGuard } from './memory/memory-guard.js';
+import type { Renewers } from './memory/renewers.js';
 import type { Trouble, TroubleKind } from './observability/trouble.js';
 import type { Database } from './storage/database.js';
 import type { MemberSnapshots } from './storage/snapshots.js';
@@ -39,6 +40,7 @@ export interface MemberParts {
   /** Absent without a budget. */
   readonly memory?: MemoryGuard | undefined;
   readonly holdings: Holdings;
+  readonly renewers: Renewers;
   readonly trouble: Trouble;
   /** Whether this member could join again, and receive a database of that size. */
   readonly rejoinReadiness: (sizeBytes: number) => Promise<RejoinReadiness>;

@@ -11,7 +11,7 @@ import { UserAuthentication } from '../src/consensus/user-authentication.js';
 const INVALID = { code: 'INVALID_TOKEN' };
 const SERVICES: readonly ServiceDefinition[] = [
   ...[rpc.KVDefinition, rpc.LeaseDefinition, rpc.ClusterDefinition, rpc.MaintenanceDefinition, rpc.AuthDefinition],
-  ...[kontiki.RebuildsDefinition, kontiki.UsageDefinition, kontiki.QuotasDefinition],
+  ...[kontiki.RebuildsDefinition, kontiki.UsageDefinition, kontiki.QuotasDefinition, kontiki.ClientsDefinition],
 ];
 
 /** The parts of a member that admit calls. `ann` has a password, and `service` gets its tokens from elsewhere. */

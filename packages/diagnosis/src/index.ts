@@ -1,5 +1,6 @@
 /** The rules that find what is wrong with a cluster. No I/O. */
 export { findReplacement, UNFINISHED_REPLACEMENT } from './certificate-state.js';
+export { type ClientsPage, type ClientsReport, type ListedClient, type ListedWatch, listClients } from './clients.js';
 export { diagnose, needsAction } from './diagnose.js';
 export type {
   CertificateFacts,

@@ -155,6 +155,15 @@ export class MvccStore implements AsyncClosable {
     return this.#indexedState().versions.index.head(key)?.main ?? 0;
   }
 
+  /**
+   * The revisions at which a key was created and last changed, without reading its value. `created` is 0 if the key does
+   * not exist. `changed` is then that of its deletion, or 0 if the history has none.
+   */
+  revisionsOf(key: Key): { readonly created: number; readonly changed: number } {
+    const { index } = this.#indexedState().versions;
+    return { created: index.head(key)?.createRevision ?? 0, changed: index.lastMain(key) };
+  }
+
   /** Throws `COMPACTED`, `FUTURE_REVISION`. */
   range(range: KeyRange, options: RangeOptions = NO_OPTIONS): RangeResult {
     const { versions, revision } = this.#openState();

@@ -1,6 +1,6 @@
 import { ElectionDefinition } from '../src/gen/election.js';
 import { HealthDefinition } from '../src/gen/health.js';
-import { QuotasDefinition, RebuildsDefinition, UsageDefinition } from '../src/gen/kontiki.js';
+import { ClientsDefinition, QuotasDefinition, RebuildsDefinition, UsageDefinition } from '../src/gen/kontiki.js';
 import { LockDefinition } from '../src/gen/lock.js';
 import {
   AuthDefinition,
@@ -32,6 +32,7 @@ const SERVICES: readonly { readonly fullName: string; readonly methods: Readonly
     RebuildsDefinition,
     UsageDefinition,
     QuotasDefinition,
+    ClientsDefinition,
   ];
 
 /** What each method does, by service and name. */
@@ -54,6 +55,8 @@ const PURPOSES: Readonly<Record<string, string>> = {
   'Cluster/MemberList': 'Lists the members',
   'Rebuilds/Start': "Replaces a member's data with a fresh copy from the cluster (Kontiki only)",
   'Rebuilds/List': 'Lists the rebuilds in progress (Kontiki only)',
+  'Clients/List':
+    "Lists a member's clients with their watches and leases, or those of one key, in pages (Kontiki only)",
   'Quotas/Set': 'Creates or replaces the quota of a prefix (Kontiki only)',
   'Quotas/Delete': 'Removes the quota of a prefix (Kontiki only)',
   'Quotas/List': 'Lists the quotas of prefixes, with their usage (Kontiki only)',

@@ -36,6 +36,7 @@ const SERVICES = [
   kontiki.RebuildsDefinition,
   kontiki.UsageDefinition,
   kontiki.QuotasDefinition,
+  kontiki.ClientsDefinition,
   rpc.MaintenanceDefinition,
   rpc.AuthDefinition,
   lock.LockDefinition,

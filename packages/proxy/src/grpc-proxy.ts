@@ -28,6 +28,9 @@ import { syncEndpoints } from './sync-endpoints.js';
 
 type Values = ValuesOf<typeof grpcProxyFlags>;
 
+/** Members list the connections with this name and number as one client. */
+const USER_AGENT = `kontiki-grpc-proxy/${systemRandom.int(2 ** 30)}`;
+
 const clock = systemClock;
 const GRACE_MS = 1000;
 /** What servers accept beyond their limit for requests, in order to answer with their own error. */
@@ -234,6 +237,7 @@ function createChannel(values: Values, address: string, secure: boolean, tls: Co
     address,
     clock,
     ...(secure && { tls }),
+    userAgent: USER_AGENT,
     maxMessageBytes: Math.min(values['max-recv-bytes'] || MAX_RECV_BYTES, MAX_RECV_BYTES),
     keepalive: {
       timeMs: timeMs > 0 ? timeMs : Number.POSITIVE_INFINITY,

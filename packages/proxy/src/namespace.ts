@@ -1,4 +1,5 @@
-import { type AnyMethodDefinition, election, kontiki, lock, rpc } from '@kontiki/proto';
+import { RpcError } from '@kontiki/daemon/grpc';
+import { type AnyMethodDefinition, election, errors, kontiki, lock, rpc } from '@kontiki/proto';
 import { concat, equals, prefixEnd } from '@kontiki/std';
 import { decodeRequest } from './decode-request.js';
 
@@ -112,6 +113,10 @@ export function namespaceOf(prefix: string): Namespace {
     },
     ({ entries }) => removeFrom(...entries),
   );
+  requests.set(kontiki.ClientsDefinition.methods.list.path, () => {
+    const message = 'the clients of a member are not limited to the namespace of this proxy: ask the member itself';
+    throw new RpcError(errors.GrpcCode.FailedPrecondition, message);
+  });
   const quotas = kontiki.QuotasDefinition.methods;
   const addPrefix = (named: { prefix: Uint8Array } | undefined): void => {
     if (named !== undefined) named.prefix = add(named.prefix);

@@ -129,6 +129,8 @@ const usage: Rules<typeof kontiki.UsageDefinition> = {
 /** The list has only the prefixes that the caller may read. */
 const quotas: Rules<typeof kontiki.QuotasDefinition> = { set: 'root', delete: 'root', list: 'known' };
 
+const clients: Rules<typeof kontiki.ClientsDefinition> = { list: 'root' };
+
 const RULES: ReadonlyMap<string, Readonly<Record<string, AccessRule>>> = new Map(
   (
     [
@@ -139,6 +141,7 @@ const RULES: ReadonlyMap<string, Readonly<Record<string, AccessRule>>> = new Map
       [kontiki.RebuildsDefinition, rebuilds],
       [kontiki.UsageDefinition, usage],
       [kontiki.QuotasDefinition, quotas],
+      [kontiki.ClientsDefinition, clients],
       [rpc.MaintenanceDefinition, maintenance],
       [rpc.AuthDefinition, auth],
       [health.HealthDefinition, healthChecks],

@@ -154,6 +154,7 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       ...['server/open-network.ts', 'server/readable-keys.ts', 'server/serve.ts', 'server/server-listeners.ts'],
       ...['server/server.ts', 'server/open-self-report.ts', 'server/server-tls.ts', 'rpc/server.ts'],
       'server/open-service-probe.ts',
+      'server/open-client-relay.ts',
     ],
   },
   ctl: {

@@ -3,6 +3,7 @@ import { formatTime } from '../backup/format-time.js';
 import type { RevisionRange } from '../backup/restorable.js';
 import { type GoValue, omitEmpty, writeGoJson } from '../formats/go/json.js';
 import type { Host } from '../process/host.js';
+import { clientsObject } from './client-lines.js';
 import { quotaObjects } from './quota-rows.js';
 import type { PrinterOptions, Renderers, Results } from './results.js';
 
@@ -79,6 +80,7 @@ export function jsonRenderers({ stdout }: Host, { isHex }: PrinterOptions): Rend
         })),
       ),
     quotaList: ({ response: { quotas, notEnforcedBy } }) => write({ quotas: quotaObjects(quotas), notEnforcedBy }),
+    clients: ({ report }) => write(clientsObject(report)),
     quotaChange: (result) => write({ ...result }),
     usage: ({ response: { header, entries, windowMs }, quotas }) =>
       write({

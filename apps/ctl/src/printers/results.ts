@@ -1,4 +1,5 @@
 import type { VerifyResult } from '@kontiki/datadir/offline';
+import type { ClientsReport } from '@kontiki/diagnosis';
 import type { kontiki, rpc } from '@kontiki/proto';
 import type { BackupListing } from '../backup/listing.js';
 
@@ -39,6 +40,7 @@ export interface Results {
   readonly memberList: WithResponse<rpc.MemberListResponse>;
   readonly rebuilds: WithResponse<kontiki.ListRebuildsResponse>;
   readonly usage: WithResponse<kontiki.MeasureUsageResponse> & { readonly quotas?: readonly kontiki.QuotaUsage[] };
+  readonly clients: { readonly report: ClientsReport; readonly nowMs: number };
   readonly quotaList: WithResponse<kontiki.ListQuotasResponse>;
   readonly quotaChange: { readonly prefix: Uint8Array; readonly change: 'set' | 'deleted' };
   readonly endpointHealth: readonly EndpointHealth[];

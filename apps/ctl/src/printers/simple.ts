@@ -4,6 +4,7 @@ import { forCell, toText } from '../formats/text.js';
 import type { Host } from '../process/host.js';
 import { writeStored } from '../process/write-stored.js';
 import { backupLines } from './backup-lines.js';
+import { clientLines } from './client-lines.js';
 import { quotaRows } from './quota-rows.js';
 import type { PrinterOptions, Renderers } from './results.js';
 import { fileHashRows, hashRows, memberRows, type Rows, rebuildRows, snapshotRows, statusRows } from './rows.js';
@@ -98,6 +99,9 @@ export function simpleRenderers({ stdout, stderr }: Host, { isHex }: PrinterOpti
     endpointHashKv: (all) => list(hashRows(all)),
     snapshotStatus: (status) => list(snapshotRows(status)),
     fileHash: (hash) => list(fileHashRows(hash)),
+    clients: ({ report, nowMs }) => {
+      for (const text of clientLines(report, nowMs)) line(text);
+    },
     usage: ({ response, quotas }) => {
       columns(usageRows(response));
       if (quotas === undefined) return;

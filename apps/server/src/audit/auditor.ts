@@ -19,6 +19,7 @@ const READ_METHODS: ReadonlySet<string> = new Set([
   'Rebuilds/List',
   'Usage/Measure',
   'Quotas/List',
+  'Clients/List',
   'Maintenance/Status',
   'Maintenance/Hash',
   'Maintenance/HashKV',

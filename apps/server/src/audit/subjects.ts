@@ -97,6 +97,8 @@ const quotas: Subjects<typeof kontiki.QuotasDefinition> = {
   list: nothing,
 };
 
+const clients: Subjects<typeof kontiki.ClientsDefinition> = { list: nothing };
+
 const maintenance: Subjects<typeof rpc.MaintenanceDefinition> = {
   alarm: ({ action, alarm, memberID }) => ({
     target: {
@@ -162,6 +164,7 @@ const SUBJECTS: ReadonlyMap<string, object> = new Map<string, object>([
   [kontiki.RebuildsDefinition.fullName, rebuilds],
   [kontiki.UsageDefinition.fullName, usage],
   [kontiki.QuotasDefinition.fullName, quotas],
+  [kontiki.ClientsDefinition.fullName, clients],
   [rpc.MaintenanceDefinition.fullName, maintenance],
   [rpc.AuthDefinition.fullName, auth],
   [health.HealthDefinition.fullName, healthChecks],

@@ -99,6 +99,7 @@ export function createParts(context: StartContext, inputs: Inputs): CreatedParts
     ...createProcedures(context, { ...inputs, consensus, clusterTrouble, proposer, passwords }),
     memory: inputs.memory,
     holdings: tables.holdings,
+    renewers: tables.renewers,
     peerGuard: raft.peerGuard,
     async membersWithoutQuotas() {
       const others = membership.list().filter(({ id }) => id !== memberId);

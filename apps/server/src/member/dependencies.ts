@@ -24,6 +24,7 @@ import type { ProcessMemory } from '../memory/memory-guard.js';
 import type { MemoryShares } from '../memory/shares.js';
 import type { MemberChangeMetrics, SnapshotMetrics } from '../observability/server-metrics.js';
 import type { MemberStatus } from '../peers/status.js';
+import type { ListClientsAt } from '../rpc/services/clients/relay.js';
 import type { DatabaseMetrics } from '../storage/database.js';
 import type { DiskWatchdog } from '../storage/disk-watchdog.js';
 import type { NamedFile } from '../storage/file-loss.js';
@@ -69,6 +70,8 @@ export interface MemberPorts {
   readonly remote: PeerClientPort;
   /** Asks whether another member serves clients. Must never reject. Absent if clients have no connections to refuse. */
   readonly servesClients?: (member: ClusterMember) => Promise<boolean>;
+  /** Absent if members have no client URLs to ask. */
+  readonly listClientsAt?: ListClientsAt;
   /** Replaces host names in URLs by IP addresses. A URL whose host cannot be resolved is returned unchanged. */
   resolve(urls: readonly string[]): Promise<readonly string[]>;
   /** Creates the gRPC server. Absent for the built-in one. */

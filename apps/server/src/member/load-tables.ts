@@ -1,5 +1,6 @@
 import { LeaseTable } from '@kontiki/lease';
 import { Holdings } from '../memory/holdings.js';
+import { Renewers } from '../memory/renewers.js';
 import { logAlarm } from '../observability/events.js';
 import { MAX_WHOLE_BYTES } from '../reads/plan-sender.js';
 import { openTables, type Tables } from '../storage/open-tables.js';
@@ -18,6 +19,7 @@ const PLANNED_DELETES = 1024;
 export interface MemberTables extends Tables {
   readonly leases: LeaseTable;
   readonly holdings: Holdings;
+  readonly renewers: Renewers;
 }
 
 /**
@@ -66,5 +68,5 @@ export async function loadTables(
   });
   onStop(() => tables.store.close());
   if (tables.membership.isRemoved(memberId)) throw await removalError(context, storage, tables.membership);
-  return { ...tables, leases, holdings: new Holdings() };
+  return { ...tables, leases, holdings: new Holdings(), renewers: new Renewers(leases) };
 }

@@ -108,7 +108,12 @@ export async function openLocalMember(options: ServerOptions, dependencies: Memb
       estimate() {
         // While a snapshot is loaded the store has no index, which must not look like the end of a shortage.
         if (tables.store.paused !== undefined) return estimate;
-        estimate = estimateData(tables.store, tables.leases, dependencies.limits?.memoryCostFactor);
+        estimate = estimateData(
+          tables.store,
+          tables.leases,
+          dependencies.limits?.memoryCostFactor,
+          tables.renewers.bytes,
+        );
         return estimate;
       },
       clearCaches: () => tables.store.clearCaches(),

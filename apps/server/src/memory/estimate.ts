@@ -19,15 +19,19 @@ export interface DataEstimate {
 
 export const NO_DATA: DataEstimate = { liveBytes: 0, historyBytes: 0, reserveBytes: 0 };
 
-/** @param factor  multiplies all costs, so that tests can fill a member with few keys */
+/**
+ * @param factor        multiplies all costs, so that tests can fill a member with few keys
+ * @param renewerBytes  what this member remembers of the last renewers of leases, which differs between members
+ */
 export function estimateData(
   { size, indexSize, deletionBytes }: Pick<MvccStore, 'size' | 'indexSize' | 'deletionBytes'>,
   leases: Pick<LeaseTable, 'size' | 'attachedCount'>,
   factor = 1,
+  renewerBytes = 0,
 ): DataEstimate {
   const { keys, keyBytes, oldVersions } = indexSize;
   const bytesPerKey = COSTS.key + (COSTS.keyByte * keyBytes) / Math.max(1, keys);
-  const leaseBytes = leases.size * COSTS.lease + leases.attachedCount * COSTS.attachedKey;
+  const leaseBytes = leases.size * COSTS.lease + leases.attachedCount * COSTS.attachedKey + renewerBytes;
   const reserveBytes = deletionBytes + leases.attachedCount * COSTS.detachingKey;
   return {
     liveBytes: factor * (size * bytesPerKey + leaseBytes + reserveBytes),

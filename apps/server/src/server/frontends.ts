@@ -1,10 +1,14 @@
 import { Http2Server, type HttpOptions, HttpServer } from '@kontiki/daemon/http';
-import type { GrpcLimits } from '@kontiki/grpc';
+import type { ConnectionHandler } from '@kontiki/daemon/net';
+import type { AcceptOptions, GrpcLimits } from '@kontiki/grpc';
 import type { Clock, Logger } from '@kontiki/std';
 import type { ServerListeners } from './server-listeners.js';
 
 /** How long `close` waits for requests in progress. */
 export const GRACE_MS = 1000;
+
+/** Follows a connection until it closes. @returns the callback for its first request */
+export type TrackConnection = (...connection: Parameters<ConnectionHandler>) => AcceptOptions['onFirstCall'];
 
 type CloseServer = (graceMs: number) => Promise<void>;
 
@@ -32,11 +36,18 @@ export class Frontends {
     return server;
   }
 
-  /** Serves addresses that have no gRPC, over HTTP/1.1 and HTTP/2. */
-  serveHttp(kind: 'http' | 'metrics', http1: HttpServer, maxBodyBytes?: number, limits?: Partial<GrpcLimits>): void {
+  /** Serves addresses that have no gRPC, over HTTP/1.1 and HTTP/2. @param track  is told of each connection */
+  serveHttp(
+    kind: 'http' | 'metrics',
+    http1: HttpServer,
+    maxBodyBytes?: number,
+    limits?: Partial<GrpcLimits>,
+    track?: TrackConnection,
+  ): void {
     const http2 = new Http2Server(http1, { maxBodyBytes, limits, ...this.#shared });
     this.add((graceMs) => http2.close(graceMs));
-    this.#listeners.serve(kind, (socket, connection) => {
+    this.#listeners.serve(kind, (socket, accepted) => {
+      const connection = { ...accepted, onFirstCall: track?.(socket, accepted) };
       if (connection.protocol === 'http2') http2.accept(socket, connection);
       else http1.accept(socket, connection);
     });

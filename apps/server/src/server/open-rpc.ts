@@ -27,6 +27,7 @@ import {
 import { refuseOutOfService } from '../rpc/interceptors/out-of-service.js';
 import { requireLeader } from '../rpc/interceptors/require-leader.js';
 import { createRpcServer, type RpcServer } from '../rpc/server.js';
+import { ClientTable } from '../rpc/services/clients/client-table.js';
 import { createServices, RPC_OVERHEAD_BYTES } from '../rpc/services/services.js';
 import { RecentRevisions } from '../rpc/services/usage/recent-revisions.js';
 import { isMemberBlocked } from './blocked-member.js';
@@ -37,6 +38,7 @@ import type { StartContext } from './start-context.js';
 export interface Rpc {
   readonly server: RpcServer;
   readonly scheduler: RangeScheduler;
+  readonly clients: ClientTable;
   readonly logs: Omit<CallLogs, 'search'>;
   /** `undefined` if auditing is disabled. */
   readonly auditLog: Pick<AuditLog, 'run' | 'lastExpiredLine' | 'diskUsage'> | undefined;
@@ -45,7 +47,7 @@ export interface Rpc {
 /** Creates the gRPC services. */
 export function openRpc(
   { options, logger, metrics, onStop, onStopped }: StartContext,
-  { clock, random, nextIteration, tracing, limits, createGrpcEngine }: MemberPorts,
+  { clock, random, nextIteration, tracing, limits, createGrpcEngine, listClientsAt }: MemberPorts,
   member: LocalMember,
   gate: ClientGate,
   eventLoop: EventLoop,
@@ -69,7 +71,10 @@ export function openRpc(
     });
     onStopped(async () => timer.cancel());
   });
+  const clients = new ClientTable(member, clock);
   const services = createServices(member, options, {
+    clients,
+    listClientsAt,
     hasInvalidCertificateFiles,
     onStop: (callback) => onStop(async () => callback()),
     isAbortingCalls: () => isAbortingCalls,
@@ -148,6 +153,7 @@ export function openRpc(
   return {
     server,
     scheduler,
+    clients,
     auditLog: audit,
     logs: { authorizer, recent: audit && (() => audit.recent), slowest: () => slowest.recent },
   };

@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { hexId } from '@kontiki/cluster';
+import { remoteAddressOf } from '@kontiki/daemon/address';
 import { isSecure } from '@kontiki/daemon/flags';
 import { createHttp2Handler, createPageGuard, type Routes, textResponse } from '@kontiki/daemon/http';
 import { rpc as messages } from '@kontiki/proto';
@@ -22,6 +23,7 @@ import { memberStatusOf } from '../peers/status.js';
 import { outOfService } from '../rpc/interceptors/out-of-service.js';
 import { receiveLimitsOf } from '../rpc/server.js';
 import { connectionsBehindGate } from './behind-gate.js';
+import type { TrackConnection } from './frontends.js';
 import type { Network, PeerSide } from './open-network.js';
 import { maxReceiveBytes } from './open-rpc.js';
 import type { Listeners, ServingMember } from './serving-member.js';
@@ -53,7 +55,7 @@ export function listenersOf({ tls, frontends }: Network, { peerNetwork, routes }
 export function serveClients(
   { options, logger }: StartContext,
   { tls, listeners, frontends }: Network,
-  { member, rpc: { server: rpc }, gate, endpoints }: ServingMember,
+  { member, rpc: { server: rpc, clients }, gate, endpoints }: ServingMember,
   further: Routes,
 ): void {
   const { corsOrigins, hostWhitelist, pageGuard, jsonGateway, clientHttpUrls } = options.listening;
@@ -105,13 +107,25 @@ export function serveClients(
   const chooseProtocol = (): void => tls.client?.preferHttp1(gate.state !== 'serving');
   chooseProtocol();
   gate.onChange(chooseProtocol);
+  const track: TrackConnection = (socket, { identity }) => {
+    if (socket.destroyed) return undefined;
+    const { onFirstCall, close } = clients.open(remoteAddressOf(socket), identity);
+    socket.on('close', close);
+    return onFirstCall;
+  };
   listeners.serve(
     'grpc',
-    connectionsBehindGate(gate, (socket, { secure, identity, onFirstRequest }) =>
-      rpc.accept(socket, { identity, onGreeted: onFirstRequest, ...(secure && web && { web }) }),
-    ),
+    connectionsBehindGate(gate, (socket, connection) => {
+      const { secure, identity, onFirstRequest: onGreeted } = connection;
+      rpc.accept(socket, {
+        identity,
+        onGreeted,
+        onFirstCall: track(socket, connection),
+        ...(secure && web && { web }),
+      });
+    }),
   );
-  frontends.serveHttp('http', http, maxBodyBytes, limits);
+  frontends.serveHttp('http', http, maxBodyBytes, limits, track);
   void gate.opened.then(() => {
     logger.named('server').info('ready to serve client requests', { urls: listeners.urls });
     logServing(options.listening, logger.named('server'));

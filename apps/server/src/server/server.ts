@@ -17,6 +17,7 @@ import { createMetrics } from '../observability/metrics.js';
 import { RecordingLogger } from '../observability/recording-logger.js';
 import { routesBehindGate } from './behind-gate.js';
 import { advertiseBoundPorts, type BoundUrls } from './bound-ports.js';
+import { openClientRelay } from './open-client-relay.js';
 import { checkFilePermissions, openPeerNetwork, openTlsAndListeners } from './open-network.js';
 import { openSelfReport } from './open-self-report.js';
 import { openServiceProbe } from './open-service-probe.js';
@@ -116,6 +117,7 @@ export async function startServer(
     const ports = {
       ...systemPorts(modules, peerSide.peerNetwork, logger),
       servesClients: openServiceProbe(context, network.tls),
+      listClientsAt: openClientRelay(context, network.tls),
     };
     const plain = listenersOf(network, peerSide);
     const listeners: typeof plain = {

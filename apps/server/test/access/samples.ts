@@ -138,6 +138,8 @@ const quotas: Samples<typeof kontiki.QuotasDefinition> = {
   list: one({}, 'to be known'),
 };
 
+const clients: Samples<typeof kontiki.ClientsDefinition> = { list: one({}, 'to manage') };
+
 const maintenance: Samples<typeof rpc.MaintenanceDefinition> = {
   alarm: [
     { request: {}, needs: ['a login'] },
@@ -185,6 +187,7 @@ export const SAMPLES: readonly MethodSample[] = (
     [kontiki.RebuildsDefinition, rebuilds],
     [kontiki.UsageDefinition, usage],
     [kontiki.QuotasDefinition, quotas],
+    [kontiki.ClientsDefinition, clients],
     [rpc.MaintenanceDefinition, maintenance],
     [lock.LockDefinition, locks],
     [election.ElectionDefinition, elections],

@@ -1,2 +1,3 @@
 /** The addresses of clients. */
 export { addressOf } from './address-prefix.js';
+export { remoteAddressOf } from './remote-address.js';

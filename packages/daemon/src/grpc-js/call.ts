@@ -14,6 +14,8 @@ export interface CallConnection {
   readonly clock: Clock;
   readonly peer: string;
   readonly identity: string | undefined;
+  /** Set until it was called. */
+  onFirstCall?: ((call: CallInfo) => void) | undefined;
   readonly maxResponseBytes: number;
   readonly streamHighWaterBytes: number;
   /** Counts responses that are in memory; negative when they have left it. */
@@ -87,6 +89,8 @@ export abstract class GrpcJsCall implements CallInfo {
     this.#call.start({
       onReceiveMetadata: (metadata) => {
         this.#metadata = metadata;
+        this.#connection.onFirstCall?.(this);
+        this.#connection.onFirstCall = undefined;
         this.serve().catch((error: unknown) => this.handlerFailed(error));
       },
       // Not as a Buffer, whose `slice` does not copy.

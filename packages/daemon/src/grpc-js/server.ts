@@ -57,11 +57,12 @@ export class GrpcJsServer implements GrpcEngine {
     return this.#queuedBytes;
   }
 
-  accept(socket: Socket, { identity, onGreeted }: Parameters<GrpcEngine['accept']>[1] = {}): void {
+  accept(socket: Socket, { identity, onGreeted, onFirstCall }: Parameters<GrpcEngine['accept']>[1] = {}): void {
     if (this.#draining !== undefined) socket.destroy();
     if (socket.destroyed) return;
     const { Server, ServerCredentials, ServerInterceptingCall } = this.#grpc;
     const connection = this.#createConnection(socket, identity);
+    connection.onFirstCall = onFirstCall;
     let isGoingAway = false;
     const server = new Server({
       ...this.#serverOptions,

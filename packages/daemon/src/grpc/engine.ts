@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net';
-import type { GrpcLimits, GrpcServer, GrpcServerOptions } from '@kontiki/grpc';
+import type { AcceptOptions, GrpcLimits, GrpcServer, GrpcServerOptions } from '@kontiki/grpc';
 
 /** The values of `--grpc-engine`: `@kontiki/grpc`, or `@grpc/grpc-js` on Node's `http2`. */
 export const GRPC_ENGINES = ['builtin', 'grpc-js'] as const;
@@ -12,7 +12,7 @@ export interface GrpcEngine
   readonly stalledBytes?: number;
   closeInactive?(keep: number): number;
   /** Takes over an HTTP/2 connection. Bytes that were read from it must be back in the socket. */
-  accept(socket: Socket, options?: { readonly identity?: string | undefined; readonly onGreeted?: () => void }): void;
+  accept(socket: Socket, options?: Pick<AcceptOptions, 'identity' | 'onGreeted' | 'onFirstCall'>): void;
 }
 
 /** The options that both engines follow. */

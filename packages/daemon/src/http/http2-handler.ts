@@ -67,10 +67,15 @@ export class Http2Server {
   /** Takes a connection over. Bytes that were read from it must be back in the socket. */
   accept(
     socket: Socket,
-    { secure, identity, onFirstRequest }: HttpConnectionInfo & { readonly secure: boolean },
+    { secure, identity, onFirstRequest, onFirstCall }: HttpConnectionInfo & { readonly secure: boolean },
   ): void {
     const web = secure ? this.#handlers.secure : this.#handlers.plain;
-    this.#server.accept(socket, { identity, web, ...(onFirstRequest !== undefined && { onGreeted: onFirstRequest }) });
+    this.#server.accept(socket, {
+      identity,
+      web,
+      onFirstCall,
+      ...(onFirstRequest !== undefined && { onGreeted: onFirstRequest }),
+    });
   }
 
   /** Completes the requests in progress and closes every connection, after `graceMs` by force. */

@@ -1,6 +1,7 @@
 import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
+import type { AcceptOptions } from '@kontiki/grpc';
 import { type Clock, Deferred, type Logger } from '@kontiki/std';
 import { remoteAddressOf } from '../address/remote-address.js';
 import type { ConnectionInfo } from '../net/connection-mux.js';
@@ -74,8 +75,9 @@ const DEFAULT_LIMITS: HttpLimits = {
   checkIntervalMs: 1000,
 };
 
-/** What is known of an accepted connection. `onFirstRequest` is called with each request. */
-export type HttpConnectionInfo = Partial<Pick<ConnectionInfo, 'identity' | 'onFirstRequest'>>;
+/** What is known of an accepted connection. */
+export type HttpConnectionInfo = Partial<Pick<ConnectionInfo, 'identity' | 'onFirstRequest'>> &
+  Pick<AcceptOptions, 'onFirstCall'>;
 
 /** A complete request that did not arrive over HTTP/1.1: over HTTP/2, or as a WebSocket. */
 export interface Http2Request
@@ -187,7 +189,7 @@ export class HttpServer {
 
   #serve(request: IncomingMessage, response: ServerResponse): void {
     const { socket } = request;
-    this.#sockets.get(socket)?.onFirstRequest?.();
+    this.#reportFirst(request);
     this.#busy.set(socket, response);
     this.#options.idle?.remove(socket);
     response.once('close', () => {
@@ -218,6 +220,15 @@ export class HttpServer {
     }
   }
 
+  /** Does nothing after the first request of a connection. */
+  #reportFirst({ socket, headers }: IncomingMessage): void {
+    const connection = this.#sockets.get(socket);
+    if (connection?.onFirstRequest === undefined) return;
+    this.#sockets.set(socket, { identity: connection.identity });
+    connection.onFirstRequest();
+    connection.onFirstCall?.({ client: undefined, metadata: (name) => headers[name]?.toString() });
+  }
+
   /** Handles a request with an `Upgrade` header. Protocols other than WebSocket are ignored, as HTTP allows. */
   #upgrade(request: IncomingMessage, socket: Duplex, head: Buffer, webSockets: WebSocketGateway): void {
     // The response of the earlier request would be written into the new protocol.
@@ -225,14 +236,14 @@ export class HttpServer {
       socket.destroy();
       return;
     }
-    const { identity, onFirstRequest } = this.#sockets.get(request.socket) ?? {};
+    const { identity } = this.#sockets.get(request.socket) ?? {};
     if (!this.#opensWebSocket(request)) {
       // Node has detached the connection: it gets the request again, without the header.
       socket.unshift(Buffer.concat([withoutUpgrade(request), head]));
       this.#server.emit('connection', socket);
       return;
     }
-    onFirstRequest?.();
+    this.#reportFirst(request);
     this.#options.idle?.remove(request.socket);
     const caller = { peer: remoteAddressOf(request.socket), identity, secure: 'encrypted' in request.socket };
     webSockets.open(request, socket, head, (message) => this.handle({ ...message, ...caller }));

@@ -8,7 +8,7 @@ const TABLE_BYTES = 4096;
 /** Decodes the header blocks of one connection, in order. Repeated blocks come from a cache. */
 export class HeaderBlockReader<Head extends object> {
   readonly #decoder: HpackDecoder;
-  readonly #parse: (fields: readonly Field[]) => Head | undefined;
+  #parse: (fields: readonly Field[]) => Head | undefined;
   readonly #cache = new HeaderBlockCache<Head>();
 
   /** @param parse  returns `undefined` if the fields are malformed */
@@ -22,6 +22,18 @@ export class HeaderBlockReader<Head extends object> {
       maxListBytes: limits.maxHeaderListBytes,
       maxFields: limits.maxHeaderFields,
     });
+  }
+
+  /** Calls back once, with the next valid block. Later blocks do not pay for it. */
+  onNext(callback: (head: Head) => void): void {
+    const parse = this.#parse;
+    this.#parse = (fields) => {
+      const head = parse(fields);
+      if (head === undefined) return undefined;
+      this.#parse = parse;
+      callback(head);
+      return head;
+    };
   }
 
   /** @throws HpackError */

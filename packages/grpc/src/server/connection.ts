@@ -25,6 +25,7 @@ export interface ConnectionOptions {
   readonly peer: string;
   readonly identity?: string | undefined;
   readonly httpHandler?: PlainHttpHandler | undefined;
+  readonly onFirstCall?: Parameters<FrameHandler['onFirstCall']>[0] | undefined;
   readonly nowMs: number;
   /** Silence after which a PING is sent whose answer is not awaited. Default: none is sent. */
   readonly maxSilenceMs?: number | undefined;
@@ -101,6 +102,7 @@ export class Connection implements FrameHandlerHost {
     });
     this.#sender = this.calls.sender;
     this.#frames = new FrameHandler(this, limits, shared.methods, nowMs);
+    if (options.onFirstCall !== undefined) this.#frames.onFirstCall(options.onFirstCall);
     this.#reader = new FrameReader(this.#frames, { maxFrameBytes: DEFAULT_MAX_FRAME_BYTES, preface: true });
     this.#sendSettings();
   }

@@ -8,10 +8,10 @@ import { HeaderBlockReader } from '../headers/header-block-reader.js';
 import { HpackError } from '../hpack/decoder.js';
 import type { PingPolicy, SuspiciousKind } from '../limits/guards.js';
 import type { GrpcLimits } from '../limits/limits.js';
-import type { Method } from '../method.js';
+import type { CallInfo, Method } from '../method.js';
 import type { CallTable } from './call-table.js';
 import type { ConnectionTimeouts } from './connection-timeouts.js';
-import { parseRequestHeaders, type RequestHead } from './request-headers.js';
+import { metadataOf, parseRequestHeaders, type RequestHead } from './request-headers.js';
 import type { ResponseSender } from './response-sender.js';
 
 /**
@@ -66,6 +66,11 @@ export class FrameHandler implements FrameSink {
     this.#window = new ReceiveWindow(limits.connectionWindowBytes);
     this.#headerBlocks = new HeaderBlockAssembler(limits);
     this.#headerReader = new HeaderBlockReader((fields) => parseRequestHeaders(fields, methods), limits);
+  }
+
+  /** See `AcceptOptions.onFirstCall`. */
+  onFirstCall(callback: (call: Pick<CallInfo, 'client' | 'metadata'>) => void): void {
+    this.#headerReader.onNext((head) => callback({ client: this.#calls, metadata: (name) => metadataOf(head, name) }));
   }
 
   /** Whether a header block has begun whose last CONTINUATION frame is missing. */

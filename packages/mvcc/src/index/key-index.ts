@@ -159,6 +159,12 @@ export class KeyIndex {
     return headOf(tree.leaf, tree.at);
   }
 
+  /** @returns the main revision of the key's last put or deletion; 0 if the index lacks the key */
+  lastMain(key: Key): number {
+    const tree = this.#tree;
+    return tree.find(key) ? tree.leaf.rows[tree.at * ROW + MAIN]! : 0;
+  }
+
   /** @returns the version of the key as of main revision `revision`; undefined if it did not exist */
   at(key: Key, revision: number): Version | undefined {
     return this.#exists(key, revision) ? { main: foundMain, ordinal: ordinalOf(foundCode) } : undefined;

@@ -84,6 +84,8 @@ export interface NumberedWatchers {
   takePlanned(watcher: number, maxBytes?: number): WatchBatch | PlannedEvents | undefined;
   /** See {@link Watcher.synced}. */
   isSynced(watcher: number): boolean;
+  /** See {@link Watcher.nextRevision}. */
+  nextRevisionOf(watcher: number): number;
   rangeOf(watcher: number): KeyRange;
   /** See {@link Watcher.cancel}. Accepts any number once the store is closed. */
   cancel(watcher: number): void;

@@ -163,6 +163,97 @@ export interface ListQuotasResponse {
   notEnforcedBy: string[];
 }
 
+export interface ListClientsRequest {
+  /**
+   * Only the clients that watch this key or renew its lease. The name of a lock or election stands for the key of its
+   * holder. Empty: all clients.
+   */
+  key: Uint8Array;
+  /** The most watches, and the most leases, that are listed for one client. Others are only counted. 0: no limit. */
+  limit: number;
+  /** Another member, which this one asks at its client URL with the caller's token. 0: this member. */
+  memberID: bigint;
+}
+
+export interface ClientWatch {
+  /** As in WatchCreateRequest. */
+  key: Uint8Array;
+  rangeEnd: Uint8Array;
+  user: string;
+  delivery: ClientWatch_Delivery;
+}
+
+/** What has become of the last change of the key in the request. */
+export const ClientWatch_Delivery = {
+  /** NO_CHANGE - The request has no key, or the history has no change of it. */
+  NO_CHANGE: 0,
+  /** SENT - The member has passed it to the connection. Whether the client has received it is not known. */
+  SENT: 1,
+  /** QUEUED - Like SENT, but the client reads so slowly that the change may still be in the member's buffer. */
+  QUEUED: 2,
+  NOT_SENT: 3,
+  /** STARTS_LATER - The watch starts at a later revision. */
+  STARTS_LATER: 4,
+  /** FILTERED - The watch leaves out this type of event. */
+  FILTERED: 5,
+} as const;
+
+export type ClientWatch_Delivery = typeof ClientWatch_Delivery[keyof typeof ClientWatch_Delivery];
+
+/** The last renewal of a lease through this member. */
+export interface ClientRenewal {
+  lease: bigint;
+  user: string;
+  agoMs: number;
+}
+
+/** A connection, or all connections of a gRPC proxy. */
+export interface Client {
+  /** Unique within the responses to one request. */
+  ID: number;
+  /** Empty for a unix socket. That of a proxy has no port. */
+  address: string;
+  /** Of its certificate, its first request or its last login. Empty for a proxy. */
+  user: string;
+  /** Chosen by the client, and cut after 200 bytes. */
+  userAgent: string;
+  /** When it connected, in milliseconds since 1970. */
+  sinceMs: number;
+  proxy: boolean;
+  /** It has disconnected, and is listed as the last renewer of the key's lease. */
+  closed: boolean;
+  watches: ClientWatch[];
+  renewals: ClientRenewal[];
+  watchCount: number;
+  /** The watches that are QUEUED or NOT_SENT. */
+  pendingCount: number;
+  leaseCount: number;
+}
+
+/** The key that a list is about, as the member has it. */
+export interface ClientsKey {
+  /** That of the request, or of the holder of the lock with that name. */
+  key: Uint8Array;
+  exists: boolean;
+  /** Of its last put or deletion. 0: the history has none. */
+  changeRevision: number;
+  lease: bigint;
+  /** The holder of the lock and those who wait for it. 0: the request names no lock. */
+  contenders: number;
+}
+
+export interface ListClientsResponse {
+  /** Its revision is that at which the list was begun. */
+  header:
+    | ResponseHeader
+    | undefined;
+  /** Only on the first page, and only if the request has a key. */
+  key: ClientsKey | undefined;
+  clients: Client[];
+  /** Only on the first page: all members. Unlike MemberList, it is the same through a proxy. */
+  members: Member[];
+}
+
 function createBaseRebuild(): Rebuild {
   return { ID: 0n, replacementID: 0n, name: "", peerURLs: [], phase: 0 };
 }
@@ -1255,6 +1346,585 @@ export const ListQuotasResponse: MessageFns<ListQuotasResponse> = {
   },
 };
 
+function createBaseListClientsRequest(): ListClientsRequest {
+  return { key: EMPTY, limit: 0, memberID: 0n };
+}
+
+export const ListClientsRequest: MessageFns<ListClientsRequest> = {
+  encode(message: ListClientsRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.key.length !== 0) {
+      writer.uint32(10).bytes(message.key);
+    }
+    if (message.limit !== 0) {
+      writer.uint32(16).int64Number(message.limit);
+    }
+    if (message.memberID !== 0n) {
+      writer.uint32(24).uint64(message.memberID);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): ListClientsRequest {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const outer = reader.enter(length);
+    const message = createBaseListClientsRequest();
+    while (reader.pos < reader.end) {
+      const tag = reader.tag();
+      switch (tag >>> 3) {
+        case 1: {
+          if (tag !== 10) {
+            break;
+          }
+
+          message.key = reader.bytes();
+          continue;
+        }
+        case 2: {
+          if (tag !== 16) {
+            break;
+          }
+
+          message.limit = reader.int64Clamped();
+          continue;
+        }
+        case 3: {
+          if (tag !== 24) {
+            break;
+          }
+
+          message.memberID = reader.uint64() as bigint;
+          continue;
+        }
+      }
+      reader.skip(tag);
+    }
+    reader.leave(outer);
+    return message;
+  },
+
+  create(base?: DeepPartial<ListClientsRequest>): ListClientsRequest {
+    return ListClientsRequest.fromPartial(base ?? {});
+  },
+  fromPartial(object: DeepPartial<ListClientsRequest>): ListClientsRequest {
+    const message = createBaseListClientsRequest();
+    message.key = object.key ?? EMPTY;
+    message.limit = object.limit ?? 0;
+    message.memberID = object.memberID ?? 0n;
+    return message;
+  },
+};
+
+function createBaseClientWatch(): ClientWatch {
+  return { key: EMPTY, rangeEnd: EMPTY, user: "", delivery: 0 };
+}
+
+export const ClientWatch: MessageFns<ClientWatch> = {
+  encode(message: ClientWatch, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.key.length !== 0) {
+      writer.uint32(10).bytes(message.key);
+    }
+    if (message.rangeEnd.length !== 0) {
+      writer.uint32(18).bytes(message.rangeEnd);
+    }
+    if (message.user !== "") {
+      writer.uint32(26).string(message.user);
+    }
+    if (message.delivery !== 0) {
+      writer.uint32(32).int32(message.delivery);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): ClientWatch {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const outer = reader.enter(length);
+    const message = createBaseClientWatch();
+    while (reader.pos < reader.end) {
+      const tag = reader.tag();
+      switch (tag >>> 3) {
+        case 1: {
+          if (tag !== 10) {
+            break;
+          }
+
+          message.key = reader.bytes();
+          continue;
+        }
+        case 2: {
+          if (tag !== 18) {
+            break;
+          }
+
+          message.rangeEnd = reader.bytes();
+          continue;
+        }
+        case 3: {
+          if (tag !== 26) {
+            break;
+          }
+
+          message.user = reader.string();
+          continue;
+        }
+        case 4: {
+          if (tag !== 32) {
+            break;
+          }
+
+          message.delivery = reader.int32() as any;
+          continue;
+        }
+      }
+      reader.skip(tag);
+    }
+    reader.leave(outer);
+    return message;
+  },
+
+  create(base?: DeepPartial<ClientWatch>): ClientWatch {
+    return ClientWatch.fromPartial(base ?? {});
+  },
+  fromPartial(object: DeepPartial<ClientWatch>): ClientWatch {
+    const message = createBaseClientWatch();
+    message.key = object.key ?? EMPTY;
+    message.rangeEnd = object.rangeEnd ?? EMPTY;
+    message.user = object.user ?? "";
+    message.delivery = object.delivery ?? 0;
+    return message;
+  },
+};
+
+function createBaseClientRenewal(): ClientRenewal {
+  return { lease: 0n, user: "", agoMs: 0 };
+}
+
+export const ClientRenewal: MessageFns<ClientRenewal> = {
+  encode(message: ClientRenewal, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.lease !== 0n) {
+      writer.uint32(8).int64(message.lease);
+    }
+    if (message.user !== "") {
+      writer.uint32(18).string(message.user);
+    }
+    if (message.agoMs !== 0) {
+      writer.uint32(24).int64Number(message.agoMs);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): ClientRenewal {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const outer = reader.enter(length);
+    const message = createBaseClientRenewal();
+    while (reader.pos < reader.end) {
+      const tag = reader.tag();
+      switch (tag >>> 3) {
+        case 1: {
+          if (tag !== 8) {
+            break;
+          }
+
+          message.lease = reader.int64() as bigint;
+          continue;
+        }
+        case 2: {
+          if (tag !== 18) {
+            break;
+          }
+
+          message.user = reader.string();
+          continue;
+        }
+        case 3: {
+          if (tag !== 24) {
+            break;
+          }
+
+          message.agoMs = reader.int64Number();
+          continue;
+        }
+      }
+      reader.skip(tag);
+    }
+    reader.leave(outer);
+    return message;
+  },
+
+  create(base?: DeepPartial<ClientRenewal>): ClientRenewal {
+    return ClientRenewal.fromPartial(base ?? {});
+  },
+  fromPartial(object: DeepPartial<ClientRenewal>): ClientRenewal {
+    const message = createBaseClientRenewal();
+    message.lease = object.lease ?? 0n;
+    message.user = object.user ?? "";
+    message.agoMs = object.agoMs ?? 0;
+    return message;
+  },
+};
+
+function createBaseClient(): Client {
+  return {
+    ID: 0,
+    address: "",
+    user: "",
+    userAgent: "",
+    sinceMs: 0,
+    proxy: false,
+    closed: false,
+    watches: [],
+    renewals: [],
+    watchCount: 0,
+    pendingCount: 0,
+    leaseCount: 0,
+  };
+}
+
+export const Client: MessageFns<Client> = {
+  encode(message: Client, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.ID !== 0) {
+      writer.uint32(8).int64Number(message.ID);
+    }
+    if (message.address !== "") {
+      writer.uint32(18).string(message.address);
+    }
+    if (message.user !== "") {
+      writer.uint32(26).string(message.user);
+    }
+    if (message.userAgent !== "") {
+      writer.uint32(34).string(message.userAgent);
+    }
+    if (message.sinceMs !== 0) {
+      writer.uint32(40).int64Number(message.sinceMs);
+    }
+    if (message.proxy !== false) {
+      writer.uint32(48).bool(message.proxy);
+    }
+    if (message.closed !== false) {
+      writer.uint32(56).bool(message.closed);
+    }
+    for (const v of message.watches) {
+      ClientWatch.encode(v!, writer.uint32(66).fork()).join();
+    }
+    for (const v of message.renewals) {
+      ClientRenewal.encode(v!, writer.uint32(74).fork()).join();
+    }
+    if (message.watchCount !== 0) {
+      writer.uint32(80).int64Number(message.watchCount);
+    }
+    if (message.pendingCount !== 0) {
+      writer.uint32(88).int64Number(message.pendingCount);
+    }
+    if (message.leaseCount !== 0) {
+      writer.uint32(96).int64Number(message.leaseCount);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): Client {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const outer = reader.enter(length);
+    const message = createBaseClient();
+    while (reader.pos < reader.end) {
+      const tag = reader.tag();
+      switch (tag >>> 3) {
+        case 1: {
+          if (tag !== 8) {
+            break;
+          }
+
+          message.ID = reader.int64Number();
+          continue;
+        }
+        case 2: {
+          if (tag !== 18) {
+            break;
+          }
+
+          message.address = reader.string();
+          continue;
+        }
+        case 3: {
+          if (tag !== 26) {
+            break;
+          }
+
+          message.user = reader.string();
+          continue;
+        }
+        case 4: {
+          if (tag !== 34) {
+            break;
+          }
+
+          message.userAgent = reader.string();
+          continue;
+        }
+        case 5: {
+          if (tag !== 40) {
+            break;
+          }
+
+          message.sinceMs = reader.int64Number();
+          continue;
+        }
+        case 6: {
+          if (tag !== 48) {
+            break;
+          }
+
+          message.proxy = reader.bool();
+          continue;
+        }
+        case 7: {
+          if (tag !== 56) {
+            break;
+          }
+
+          message.closed = reader.bool();
+          continue;
+        }
+        case 8: {
+          if (tag !== 66) {
+            break;
+          }
+
+          message.watches.push(ClientWatch.decode(reader, reader.length()));
+          continue;
+        }
+        case 9: {
+          if (tag !== 74) {
+            break;
+          }
+
+          message.renewals.push(ClientRenewal.decode(reader, reader.length()));
+          continue;
+        }
+        case 10: {
+          if (tag !== 80) {
+            break;
+          }
+
+          message.watchCount = reader.int64Number();
+          continue;
+        }
+        case 11: {
+          if (tag !== 88) {
+            break;
+          }
+
+          message.pendingCount = reader.int64Number();
+          continue;
+        }
+        case 12: {
+          if (tag !== 96) {
+            break;
+          }
+
+          message.leaseCount = reader.int64Number();
+          continue;
+        }
+      }
+      reader.skip(tag);
+    }
+    reader.leave(outer);
+    return message;
+  },
+
+  create(base?: DeepPartial<Client>): Client {
+    return Client.fromPartial(base ?? {});
+  },
+  fromPartial(object: DeepPartial<Client>): Client {
+    const message = createBaseClient();
+    message.ID = object.ID ?? 0;
+    message.address = object.address ?? "";
+    message.user = object.user ?? "";
+    message.userAgent = object.userAgent ?? "";
+    message.sinceMs = object.sinceMs ?? 0;
+    message.proxy = object.proxy ?? false;
+    message.closed = object.closed ?? false;
+    message.watches = object.watches?.map((e) => ClientWatch.fromPartial(e)) || [];
+    message.renewals = object.renewals?.map((e) => ClientRenewal.fromPartial(e)) || [];
+    message.watchCount = object.watchCount ?? 0;
+    message.pendingCount = object.pendingCount ?? 0;
+    message.leaseCount = object.leaseCount ?? 0;
+    return message;
+  },
+};
+
+function createBaseClientsKey(): ClientsKey {
+  return { key: EMPTY, exists: false, changeRevision: 0, lease: 0n, contenders: 0 };
+}
+
+export const ClientsKey: MessageFns<ClientsKey> = {
+  encode(message: ClientsKey, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.key.length !== 0) {
+      writer.uint32(10).bytes(message.key);
+    }
+    if (message.exists !== false) {
+      writer.uint32(16).bool(message.exists);
+    }
+    if (message.changeRevision !== 0) {
+      writer.uint32(24).int64Number(message.changeRevision);
+    }
+    if (message.lease !== 0n) {
+      writer.uint32(32).int64(message.lease);
+    }
+    if (message.contenders !== 0) {
+      writer.uint32(40).int64Number(message.contenders);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): ClientsKey {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const outer = reader.enter(length);
+    const message = createBaseClientsKey();
+    while (reader.pos < reader.end) {
+      const tag = reader.tag();
+      switch (tag >>> 3) {
+        case 1: {
+          if (tag !== 10) {
+            break;
+          }
+
+          message.key = reader.bytes();
+          continue;
+        }
+        case 2: {
+          if (tag !== 16) {
+            break;
+          }
+
+          message.exists = reader.bool();
+          continue;
+        }
+        case 3: {
+          if (tag !== 24) {
+            break;
+          }
+
+          message.changeRevision = reader.int64Number();
+          continue;
+        }
+        case 4: {
+          if (tag !== 32) {
+            break;
+          }
+
+          message.lease = reader.int64() as bigint;
+          continue;
+        }
+        case 5: {
+          if (tag !== 40) {
+            break;
+          }
+
+          message.contenders = reader.int64Number();
+          continue;
+        }
+      }
+      reader.skip(tag);
+    }
+    reader.leave(outer);
+    return message;
+  },
+
+  create(base?: DeepPartial<ClientsKey>): ClientsKey {
+    return ClientsKey.fromPartial(base ?? {});
+  },
+  fromPartial(object: DeepPartial<ClientsKey>): ClientsKey {
+    const message = createBaseClientsKey();
+    message.key = object.key ?? EMPTY;
+    message.exists = object.exists ?? false;
+    message.changeRevision = object.changeRevision ?? 0;
+    message.lease = object.lease ?? 0n;
+    message.contenders = object.contenders ?? 0;
+    return message;
+  },
+};
+
+function createBaseListClientsResponse(): ListClientsResponse {
+  return { header: undefined, key: undefined, clients: [], members: [] };
+}
+
+export const ListClientsResponse: MessageFns<ListClientsResponse> = {
+  encode(message: ListClientsResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.header !== undefined) {
+      ResponseHeader.encode(message.header, writer.uint32(10).fork()).join();
+    }
+    if (message.key !== undefined) {
+      ClientsKey.encode(message.key, writer.uint32(18).fork()).join();
+    }
+    for (const v of message.clients) {
+      Client.encode(v!, writer.uint32(26).fork()).join();
+    }
+    for (const v of message.members) {
+      Member.encode(v!, writer.uint32(34).fork()).join();
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): ListClientsResponse {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const outer = reader.enter(length);
+    const message = createBaseListClientsResponse();
+    while (reader.pos < reader.end) {
+      const tag = reader.tag();
+      switch (tag >>> 3) {
+        case 1: {
+          if (tag !== 10) {
+            break;
+          }
+
+          message.header = ResponseHeader.decode(reader, reader.length());
+          continue;
+        }
+        case 2: {
+          if (tag !== 18) {
+            break;
+          }
+
+          message.key = ClientsKey.decode(reader, reader.length());
+          continue;
+        }
+        case 3: {
+          if (tag !== 26) {
+            break;
+          }
+
+          message.clients.push(Client.decode(reader, reader.length()));
+          continue;
+        }
+        case 4: {
+          if (tag !== 34) {
+            break;
+          }
+
+          message.members.push(Member.decode(reader, reader.length()));
+          continue;
+        }
+      }
+      reader.skip(tag);
+    }
+    reader.leave(outer);
+    return message;
+  },
+
+  create(base?: DeepPartial<ListClientsResponse>): ListClientsResponse {
+    return ListClientsResponse.fromPartial(base ?? {});
+  },
+  fromPartial(object: DeepPartial<ListClientsResponse>): ListClientsResponse {
+    const message = createBaseListClientsResponse();
+    message.header = (object.header !== undefined && object.header !== null)
+      ? ResponseHeader.fromPartial(object.header)
+      : undefined;
+    message.key = (object.key !== undefined && object.key !== null) ? ClientsKey.fromPartial(object.key) : undefined;
+    message.clients = object.clients?.map((e) => Client.fromPartial(e)) || [];
+    message.members = object.members?.map((e) => Member.fromPartial(e)) || [];
+    return message;
+  },
+};
+
 /** Replaces the data of a member by that of the others. The cluster records a rebuild and completes it by itself. */
 export type RebuildsDefinition = typeof RebuildsDefinition;
 export const RebuildsDefinition = {
@@ -1340,6 +2010,28 @@ export const QuotasDefinition = {
       responseType: ListQuotasResponse as typeof ListQuotasResponse,
       responseStream: false,
       path: "/kontikipb.Quotas/List",
+      options: {},
+    },
+  },
+} as const;
+
+/** Who is connected to a member. */
+export type ClientsDefinition = typeof ClientsDefinition;
+export const ClientsDefinition = {
+  name: "Clients",
+  fullName: "kontikipb.Clients",
+  methods: {
+    /**
+     * The clients of the member that is asked, in pages. It needs no leader, and requires the role root. A client can be
+     * on several pages: its lists continue there, and its counts add up.
+     */
+    list: {
+      name: "List",
+      requestType: ListClientsRequest as typeof ListClientsRequest,
+      requestStream: false,
+      responseType: ListClientsResponse as typeof ListClientsResponse,
+      responseStream: true,
+      path: "/kontikipb.Clients/List",
       options: {},
     },
   },

@@ -94,7 +94,13 @@ export interface WatchSessionOptions {
   readonly refusal?: (request: rpc.WatchCreateRequest, stream: WatchStream) => string | undefined;
   /** Follows the watchers of each client. `watcher` is the number in the store, which is reused. */
   readonly accounting?: {
-    opened(watcher: number, stream: WatchStream, request: rpc.WatchCreateRequest): void;
+    /** @param sender  the same object for all watchers of the stream. It is backed up while the client reads too slowly */
+    opened(
+      watcher: number,
+      stream: WatchStream,
+      request: rpc.WatchCreateRequest,
+      sender: { readonly stream: WatchStream; readonly isBackedUp: boolean },
+    ): void;
     closed(watcher: number): void;
   };
 }

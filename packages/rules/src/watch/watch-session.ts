@@ -77,6 +77,15 @@ export class WatchSession implements WatchConsumer {
     return ended.finally(() => this.#end());
   }
 
+  get stream(): WatchStream {
+    return this.#stream;
+  }
+
+  /** Whether the send loop waits for the client, so that events which it has taken may not have left yet. */
+  get isBackedUp(): boolean {
+    return this.#writing;
+  }
+
   /** The watchers of the store, including those of other streams. */
   get #storeWatchers(): NumberedWatchers {
     return this.#source.store.watchers;
@@ -170,7 +179,7 @@ export class WatchSession implements WatchConsumer {
     const flags = (request.progressNotify ? PROGRESS : 0) | (request.fragment ? FRAGMENTS : 0);
     this.#options.watchIds.add(watcher, id, flags, revision);
     this.#watchers.set(id, watcher);
-    this.#options.accounting?.opened(watcher, this.#stream, request);
+    this.#options.accounting?.opened(watcher, this.#stream, request, this);
     if (request.progressNotify) this.#startProgress();
     this.#respondControl({ watchId: BigInt(id), created: true, header: header(this.#source, revision) });
   }

@@ -14,6 +14,16 @@ Counts are exact. A size with ~ is estimated from a sample; a longer prefix give
 
 A second table shows the quotas that apply to these keys, if there are any.
 `;
+const CLIENTS_DESCRIPTION = `
+Asks every member who is connected to it: address, user, user agent, since when, the ranges that each client watches,
+and the leases that it renews. With authentication, only root may ask.
+
+With a key, it prints who watches the key, whether each watcher has been sent its last change, and who renews its lease.
+A member cannot know whether a client has received what it has sent. The name of a lock or an election stands for the
+key of its holder.
+
+The exit code is 1 if a member does not answer. The clients of the others are printed nevertheless.
+`;
 const DOCTOR_DESCRIPTION = `
 Asks the endpoints and all members that they list, and prints what is wrong, most urgent first, with the evidence and
 the remedy. It changes nothing, works with etcd and without a quorum, and says what it could not check. Name all
@@ -55,6 +65,16 @@ export const exploreCommands: readonly Command[] = [
       { name: 'from', type: 'string', takesKey: true, usage: 'start at this key' },
     ],
     load: async () => (await import('./du.js')).du,
+  },
+  {
+    use: 'clients [key]',
+    takesKey: true,
+    summary: 'Prints who is connected, who watches a key, or who holds a lock',
+    description: CLIENTS_DESCRIPTION,
+    group,
+    isAddition: true,
+    flags: [{ name: 'limit', type: 'int', initial: 10, usage: 'watches and leases to print for each client (0: all)' }],
+    load: async () => (await import('./clients.js')).clients,
   },
   {
     use: 'diff <revision> [revision]',

@@ -76,6 +76,7 @@ const READ_KEYS: ReadonlySet<string> = new Set([
   rpc.LeaseDefinition.methods.leaseLeases.path,
   rpc.MaintenanceDefinition.methods.hashKV.path,
   kontiki.UsageDefinition.methods.measure.path,
+  kontiki.ClientsDefinition.methods.list.path,
 ]);
 
 /** Holds requests for keys while a snapshot of the leader is loaded. Status, health checks and lease renewals go on. */

@@ -5,8 +5,9 @@ import type { Logger } from '@kontiki/std';
 import type { Parts } from '../../member-parts.js';
 import { logFailedLogin, logManagement } from '../diagnostics/auth-log.js';
 import { type Service, service, type UnaryCall } from '../service.js';
+import type { ClientTable } from './clients/client-table.js';
 
-export function authService(member: Parts<'consensus' | 'users'>, logger: Logger): Service {
+export function authService(member: Parts<'consensus' | 'users'>, logger: Logger, clients: ClientTable): Service {
   const manage = async <R extends Reply>(request: Request, call: UnaryCall): Promise<R> => {
     const reply = (await member.users.manage(request, call)) as R;
     logManagement(request, call.by, logger);
@@ -19,6 +20,7 @@ export function authService(member: Parts<'consensus' | 'users'>, logger: Logger
         logFailedLogin(request, call.peer, error, logger, member.users.exists(request.name)),
       );
       const { token, reply } = await login;
+      clients.loggedIn(call, request.name);
       return { token, header: header(member.consensus, reply.header?.revision) };
     },
     authEnable: (authEnable, call) => manage({ authEnable }, call),

@@ -14,6 +14,10 @@ import type { PlanSender } from '../../reads/plan-sender.js';
 import type { RangeScheduler } from '../../reads/range-scheduler.js';
 import type { Service } from '../service.js';
 import { authService } from './auth.js';
+import type { ClientTable } from './clients/client-table.js';
+import { clientsService } from './clients/clients.js';
+import type { ListClientsAt } from './clients/relay.js';
+import { WatcherOwners } from './clients/watcher-owners.js';
 import { clusterService } from './cluster.js';
 import { healthService, ServingStatus } from './health.js';
 import { kvService } from './kv/kv.js';
@@ -39,6 +43,8 @@ export const RPC_OVERHEAD_BYTES: number = 512 * 1024;
 export interface ServiceDependencies {
   readonly clock: Clock;
   readonly scheduler: RangeScheduler;
+  readonly clients: ClientTable;
+  readonly listClientsAt: ListClientsAt | undefined;
   readonly plans: PlanSender;
   readonly pacing?: EventPacing;
   readonly recentRevisions: RecentRevisions;
@@ -62,7 +68,8 @@ export function createServices(
   options: ServerOptions,
   dependencies: ServiceDependencies,
 ): Service[] {
-  const { clock, scheduler, plans, recentRevisions, random, logger, metrics, methods, openCalls } = dependencies;
+  const { clock, scheduler, clients, plans, recentRevisions, random, logger, metrics, methods, openCalls } =
+    dependencies;
   const status = new ServingStatus();
   const followTrouble = (): void => {
     status.isOutOfService = member.consensus.isOutOfService;
@@ -82,6 +89,7 @@ export function createServices(
   const users = new UserGate(member, { table, clock, logger });
   const maxWaitingBytes = sharesOf(options.limits.memoryBudgetBytes).delayedWrites;
   metrics.onScrape((family, scope) => collectQuotas(family, table, scope === 'monitoring' || !member.auth.enabled));
+  const watchers = new WatcherOwners(member.store);
   return [
     kvService(member, {
       maxTxnOps: options.limits.maxTxnOps,
@@ -98,16 +106,17 @@ export function createServices(
       fragmentBytes: options.limits.maxRequestBytes + RPC_OVERHEAD_BYTES,
       clock,
       random,
-      ...watchAdmission(member, users, warnOfFutureWatchers(member, logger)),
+      ...watchAdmission(member, users, watchers, warnOfFutureWatchers(member, logger)),
       streams: metrics.watch.streams,
       events: metrics.watch.events,
       sendSeconds: metrics.watch.sendSeconds,
     }),
-    leaseService(member, { renewed: metrics.lease.renewed, users }),
+    leaseService(member, { renewed: metrics.lease.renewed, users, clients }),
     clusterService(member),
     rebuildsService(member),
     usageService(member, { scheduler, recentRevisions }),
     quotasService(member, table),
+    clientsService(member, { clients, watchers, scheduler, clock, listAt: dependencies.listClientsAt }),
     maintenanceService(member, {
       clock,
       logger,
@@ -119,7 +128,7 @@ export function createServices(
       limits: () => limitUsage(limits, member, openCalls),
       hasInvalidCertificateFiles: dependencies.hasInvalidCertificateFiles,
     }),
-    authService(member, logger),
+    authService(member, logger, clients),
     lockService(delegated, turns),
     electionService(delegated, turns),
     healthService(status),

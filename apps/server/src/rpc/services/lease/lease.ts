@@ -13,6 +13,7 @@ import type { MeasuredSource } from '../../../reads/large-response.js';
 import { respondEncoded } from '../../respond-encoded.js';
 import { ResponseWithHeader } from '../../response-with-header.js';
 import { type Service, service } from '../../service.js';
+import type { ClientTable } from '../clients/client-table.js';
 import { encodeLeaseList } from './lease-list.js';
 
 /** TTL in the response of LeaseTimeToLive if the lease does not exist. */
@@ -27,6 +28,7 @@ export interface LeaseServiceOptions {
   /** Counts renewals. */
   readonly renewed: Counter;
   readonly users: UserGate;
+  readonly clients: ClientTable;
 }
 
 export function leaseService(
@@ -67,13 +69,17 @@ export function leaseService(
       countStream(client, 1);
       // It counts for its user, but a refusal would end existing leases.
       const release = member.holdings.isEnabled ? member.holdings.addStream(stream.admission.by?.user) : undefined;
+      const remember = options.clients.renewalsOf(stream);
       return new Promise<void>((resolve, reject) => {
         const renewals = new RenewalStream({
           leases: member.renewals,
           readBarrier: () => member.consensus.readBarrier(),
           revision: () => headers.shown(),
           respond(revision, id, ttlSeconds) {
-            if (ttlSeconds !== LEASE_NOT_FOUND_TTL) options.renewed.add();
+            if (ttlSeconds !== LEASE_NOT_FOUND_TTL) {
+              options.renewed.add();
+              remember(id);
+            }
             if (
               !stream.writeWith(new ResponseWithHeader(headers, revision, new KeepAliveResponseFields(id, ttlSeconds)))
             )

@@ -3,6 +3,7 @@ import { lackOfMemory } from '../../../admission/errors.js';
 import type { UserGate } from '../../../admission/quotas/user-gate.js';
 import type { Parts } from '../../../member-parts.js';
 import type { StreamCall } from '../../service.js';
+import type { WatcherOwners } from '../clients/watcher-owners.js';
 
 /** So many watchers a member accepts even at its memory budget, if their keys are no longer than this. */
 const FREE_WATCHERS = { count: 1000, keyBytes: 1024 };
@@ -11,6 +12,7 @@ const FREE_WATCHERS = { count: 1000, keyBytes: 1024 };
 export function watchAdmission(
   { store, memory, holdings }: Parts<'store' | 'memory' | 'holdings'>,
   users: UserGate,
+  owners: WatcherOwners,
   onFutureStart: (startRevision: number, remote: string) => void,
 ): Pick<WatchStreamsOptions, 'refusal' | 'accounting'> {
   const attributed = new WeakSet<WatchStream>();
@@ -25,7 +27,9 @@ export function watchAdmission(
       return memory?.limitsClients ? lackOfMemory(memory).message : undefined;
     },
     accounting: {
-      opened(watcher, stream, { key, rangeEnd, startRevision }) {
+      opened(watcher, stream, request, sender) {
+        const { key, rangeEnd, startRevision } = request;
+        owners.add(watcher, request, sender);
         if (startRevision > store.revision + 1) onFutureStart(startRevision, (stream as StreamCall<never, never>).peer);
         const user = userOf(stream);
         if (user === undefined) return;
@@ -34,7 +38,10 @@ export function watchAdmission(
         attributed.add(stream);
         (stream as StreamCall<never, never>).stream?.onEnd(holdings.addStream(user)!);
       },
-      closed: (watcher) => holdings.removeWatcher(watcher),
+      closed(watcher) {
+        owners.remove(watcher);
+        holdings.removeWatcher(watcher);
+      },
     },
   };
 }
