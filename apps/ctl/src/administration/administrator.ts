@@ -1,4 +1,5 @@
 import { type DeepPartial, type MethodDefinition, rpc } from '@kontiki/proto';
+import { routeOf } from '../certificates/routes.js';
 import { checkAdminExpiry } from '../cluster-folder/admin-expiry.js';
 import { ClusterFolder } from '../cluster-folder/cluster-folder.js';
 import { ADMIN } from '../cluster-folder/names.js';
@@ -27,6 +28,12 @@ export function folderPathOf({ flags, command, host }: Invocation): string {
 /** For a command that changes it. */
 export function openFolder(invocation: Invocation): Promise<ClusterFolder> {
   return ClusterFolder.openToChange(folderPathOf(invocation));
+}
+
+/** For an attempt that has reached no member: a sentence, unless it went through SSH already. */
+export function tunnelHint(urls: readonly string[]): readonly string[] {
+  const isDirect = urls.every((url) => routeOf(url) === undefined);
+  return isDirect ? ['If this machine reaches only port 22 of the members, add --ssh.'] : [];
 }
 
 /** For members that run and have no leader. */
@@ -59,11 +66,11 @@ export class Administrator implements AsyncDisposable {
     this.#folder = folder;
   }
 
-  /** @param route  another way to a member than its client URL */
+  /** @param route  the members to ask, and how long they may take */
   static async connect(
     invocation: Invocation,
     folder: ClusterFolder,
-    route?: Pick<Settings, 'endpoints' | 'tls'> & { readonly timeoutMs: number },
+    route?: Pick<Settings, 'endpoints'> & { readonly timeoutMs: number },
   ): Promise<Administrator> {
     const { timeoutMs = invocation.flags.number('command-timeout'), ...target } = route ?? {};
     await checkAdminExpiry(folder);
@@ -92,7 +99,8 @@ export class Administrator implements AsyncDisposable {
         if (cause.obstacle !== undefined) {
           const addHost = this.#folder.command('cert renew NAME --add-host ADDRESS');
           const remedy = `Run \`${this.#folder.command('cert check')}\`; ${leaderRemedy(addHost)}.`;
-          throw new Error(`the cluster has not answered: ${cause.obstacle}\n${remedy}`, { cause });
+          const lines = [cause.obstacle, ...tunnelHint(this.settings.endpoints), remedy];
+          throw new Error(`the cluster has not answered: ${lines.join('\n')}`, { cause });
         }
         // A member that has not applied the latest change of authentication refuses the call as with a stale token.
         if (!failedWith(cause, 'not-ready', 'stale-token') || retries === MAX_RETRIES) throw cause;

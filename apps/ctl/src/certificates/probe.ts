@@ -4,6 +4,7 @@ import { presentedWith } from '@kontiki/daemon/tls';
 import { systemResolver } from '@kontiki/std/node';
 import { hostOf, portOf } from '../formats/member-address.js';
 import type { Chain } from './chain.js';
+import { isRefusedByTunnel, routeOf } from './routes.js';
 
 /** With an empty SETTINGS frame. */
 const HTTP2_PREFACE = 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\x04\0\0\0\0\0';
@@ -48,6 +49,7 @@ function ask(url: string, { identity, timeoutMs }: ProbeOptions, isHttp2: boolea
     port: portOf(url),
     lookup: systemResolver.lookup,
     ...servername,
+    ...routeOf(url),
     ...identity,
     ...(isHttp2 && { ALPNProtocols: ['h2'] }),
     ca: [],
@@ -83,7 +85,9 @@ function ask(url: string, { identity, timeoutMs }: ProbeOptions, isHttp2: boolea
         hasHttp: head.startsWith('HTTP/1'),
       });
     });
-    socket.on('error', ({ code, reason, message }: NodeJS.ErrnoException & { readonly reason?: string }) => {
+    socket.on('error', (error: NodeJS.ErrnoException & { readonly reason?: string }) => {
+      const { code, reason, message } = error;
+      if (isRefusedByTunnel(url, error)) return ended('connection refused');
       const isPlain = code === 'ECONNRESET' || code === 'ERR_SSL_WRONG_VERSION_NUMBER';
       ended(isPlain ? 'it ends the handshake, as a port without TLS does' : (reason ?? (message || String(code))));
     });

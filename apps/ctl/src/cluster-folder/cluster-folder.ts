@@ -47,6 +47,8 @@ export interface State {
   readonly people?: readonly string[];
   /** For certificates that end with their CA, by that time and their holder: milliseconds, or `ca` for no limit. */
   readonly requestedLifetimes?: Readonly<Record<string, Readonly<Record<string, number | 'ca'>>>>;
+  /** Present if the last deployment reached the members only through SSH. An empty user is that of the SSH configuration. */
+  readonly ssh?: { readonly user: string } | undefined;
 }
 
 /** A member or client that has a folder. */

@@ -11,6 +11,15 @@ export const DIR: Flag = {
   initial: 'cluster',
   usage: 'cluster folder, which cluster init creates',
 };
+export const SSH_USER: Flag = {
+  name: 'ssh-user',
+  type: 'string',
+  usage: 'user on the machines (default: as in your SSH configuration)',
+};
+export const SSH: readonly Flag[] = [
+  { name: 'ssh', type: 'bool', usage: 'reach the members through SSH (default: if cluster deploy needed that)' },
+  SSH_USER,
+];
 export const VALID_FOR: Flag = {
   name: 'valid-for',
   type: 'string',

@@ -3,10 +3,12 @@ import { request as requestTls } from 'node:https';
 import type { ConnectionOptions, TLSSocket } from 'node:tls';
 import type { Failure } from '@kontiki/diagnosis';
 import { explainTlsRefusal, systemResolver } from '@kontiki/std/node';
+import { isRefusedByTunnel, routeOf } from '../certificates/routes.js';
 import { httpTargetOf } from './endpoint-url.js';
 
 const { request: requestPlain } = process.getBuiltinModule('node:http');
 const MAX_BODY_CHARACTERS = 16 * 2 ** 20;
+const REFUSED: Failure = { kind: 'refused', message: 'connection refused' };
 
 export interface HttpResult {
   readonly failure?: Failure;
@@ -42,8 +44,16 @@ export function get(
     const target = httpTargetOf(url, false);
     const { origin, socketPath } = target;
     isTls = target.isTls;
+    const route = routeOf(origin);
     const request = isTls
-      ? requestTls(origin, { ...tls, ...options, socketPath, lookup, defaultPort: 443 })
+      ? requestTls(origin, {
+          ...tls,
+          ...options,
+          ...(route && { ...route, hostname: route.host }),
+          socketPath,
+          lookup,
+          defaultPort: 443,
+        })
       : requestPlain(origin, { ...options, socketPath, lookup });
     request.on('socket', (socket) =>
       socket.once('connect', () => {
@@ -69,11 +79,13 @@ export function get(
       );
     });
     request.end();
-  }).catch((error: NodeJS.ErrnoException) => ({ failure: failureOf(error, isConnected, isTls) }));
+  }).catch((error: NodeJS.ErrnoException) => ({
+    failure: isRefusedByTunnel(url, error) ? REFUSED : failureOf(error, isConnected, isTls),
+  }));
 }
 
 function failureOf({ code = '', message }: NodeJS.ErrnoException, isConnected: boolean, isTls: boolean): Failure {
-  if (code === 'ECONNREFUSED' || code === 'ENOENT') return { kind: 'refused', message: 'connection refused' };
+  if (code === 'ECONNREFUSED' || code === 'ENOENT') return REFUSED;
   if (code === 'ENOTFOUND' || code.startsWith('EAI_'))
     return { kind: 'dns', message: 'the host name does not resolve' };
   if (!isConnected)

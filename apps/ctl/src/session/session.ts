@@ -2,6 +2,7 @@ import type { Client, KeepaliveOptions, MessageStream } from '@kontiki/client';
 import { createClientWithSetting } from '@kontiki/client/internal';
 import { OPERATOR_SETTING } from '@kontiki/daemon/net';
 import { type DeepPartial, kontiki, type MethodDefinition, rpc } from '@kontiki/proto';
+import { routeOf } from '../certificates/routes.js';
 import { Exit, ExitCode } from '../process/exit.js';
 import type { Log } from '../process/log.js';
 import { CallError, statusText, toCallError } from './call-error.js';
@@ -136,6 +137,7 @@ function connect(
       { endpoints, tls: isPlain ? undefined : tls, auth, keepalive: keepaliveOf(keepalive), requireLeader },
       // A single endpoint is reached even if it leaves its clients to other members. Among several, it is skipped.
       endpoints.length === 1 ? OPERATOR_SETTING : undefined,
+      routeOf,
     );
   } catch (error) {
     throw new Exit(ExitCode.BadConnection, (error as Error).message, { cause: error });

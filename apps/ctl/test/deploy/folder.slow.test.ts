@@ -1,9 +1,14 @@
+import { once } from 'node:events';
+import { createServer } from 'node:net';
+import { freePorts } from '@kontiki-tools/harness';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { ageDecryptor, generateKey } from '../../src/backup/storage/age.js';
 import { ClusterFolder } from '../../src/cluster-folder/cluster-folder.js';
+import type { Invocation } from '../../src/command-line/command.js';
 import { readWanted } from '../../src/deploy/folder/wanted.js';
 import { settingOf } from '../../src/deploy/plan/member-config.js';
 import { BACKUP_VARIABLES, configOf } from '../../src/deploy/plan/model.js';
+import { recordTunnel } from '../../src/deploy/run/tunnel.js';
 import { Workbench } from '../certificates/workbench.js';
 
 let bench: Workbench;
@@ -69,6 +74,28 @@ it.each([
 ])('init refuses %s, and writes nothing', async (flags, reason) => {
   expect(await init(flags)).toMatchObject({ code: 128, stderr: expect.stringMatching(reason) });
   expect(bench.contents('.')).toEqual({});
+});
+
+it.each(['cluster sync', 'cert check', 'cert issue shop'])('%s names --ssh if it reaches no member', async (line) => {
+  const [client, peer] = await freePorts(2);
+  await bench.ctl(`cluster init --dir @/cluster m1=127.0.0.1:${client}:${peer}`);
+  const { code, stdout, stderr } = await bench.ctl(`${line} --dir @/cluster --command-timeout 300ms`);
+  expect([code, stdout + stderr]).toEqual([1, expect.stringContaining('add --ssh')]);
+});
+
+it('records that the members are reached only through SSH, until they are reached directly', async () => {
+  const [client, peer] = await freePorts(2);
+  await bench.ctl(`cluster init --dir @/cluster m1=127.0.0.1:${client}:${peer}`);
+  const flags = { number: () => 30_000, text: () => 'ann' };
+  const record = async () => {
+    const invocation = { flags, host: { stdout: { write() {} } } } as unknown as Invocation;
+    await recordTunnel(invocation, await ClusterFolder.open(bench.at('cluster')));
+    return JSON.parse(bench.read('cluster/cluster.json')).ssh;
+  };
+  expect(await record()).toEqual({ user: 'ann' });
+  const server = createServer((socket) => socket.resume()).listen(client, '127.0.0.1');
+  await once(server, 'listening');
+  expect(await record().finally(() => server.close())).toBeUndefined();
 });
 
 it('deploy names a misspelled key, and an expired administrator, before it connects', async () => {

@@ -3,19 +3,27 @@ import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import type { Invocation } from '../../src/command-line/command.js';
+import type { Service } from '../../src/deploy/plan/model.js';
 import { relay } from '../../src/deploy/remote/relay.js';
 import { RemoteShell } from '../../src/deploy/remote/remote-shell.js';
 import serveScript from '../../src/deploy/remote/scripts/serve.sh?raw';
 import { UnreachableError } from '../../src/deploy/remote/ssh.js';
+import { connect as connectTo } from '../../src/deploy/run/machines.js';
 import { Workbench } from '../certificates/workbench.js';
 
 const canUnshare = spawnSync('unshare', ['--map-root-user', '--mount', 'true']).status === 0;
 /** A machine whose user is not root, has the password `secret`, and greets at each login. */
 const PROGRAMS = {
   ssh: `printf '%s\\n' "$@" >> "$(dirname "$0")/arguments"
-    [[ $* != *down* ]] || { echo 'Host key verification failed.' >&2; exit 255; }
+    [[ $* != *down* ]] || { echo $'Host key\\r\\nverification failed.' >&2; exit 255; }
+    [[ $* != *verbose* ]] || printf 'debug1: Sending command: %s\\r\\n' "\${!#}" >&2
+    if [[ $* = *confirm* ]]; then
+      printf 'To log in, visit this page\\r\\n' >&2
+      until [ -e "$(dirname "$0")/confirmed" ]; do sleep 0.05; done
+    fi
     printf 'Welcome\\nto this machine'
-    exec unshare --map-root-user --mount sh -c 'mount --bind "$1" /run && exec sh -c "$2"' sh "$(dirname "$0")" "\${!#}"`,
+    exec unshare --map-root-user --mount sh -c 'mount --bind "$1" /run && exec sh -c "$2"' sh "$(mktemp -d -p "$(dirname "$0")")" "\${!#}"`,
   id: 'echo 1000',
   sudo: `for try in 1 2 3; do
       printf %s "$3" >&2
@@ -32,6 +40,7 @@ describe.skipIf(!canUnshare)('a remote shell', () => {
       user: '',
       controlPath: bench.at('100%'),
       askPassword: async () => passwords.shift() ?? '',
+      report: (text) => text.includes('visit this page\n') && bench.write('confirmed', ''),
     });
   beforeEach(() => {
     bench = new Workbench();
@@ -53,9 +62,28 @@ describe.skipIf(!canUnshare)('a remote shell', () => {
     expect(bench.read('arguments')).not.toMatch(/HostKey|KnownHosts|secret/i);
   });
 
+  it('takes no debugging output of ssh for the prompt of sudo', async () => {
+    const passwords = ['secret', 'unused'];
+    await using _ = await open(passwords, 'verbose');
+    expect(passwords).toEqual(['unused']);
+  });
+
+  it('shows what ssh prints while the login waits for the user', async () => {
+    await using shell = await open(['secret'], 'confirm');
+    expect(String(await shell.run('echo in'))).toBe('in\n');
+  });
+
+  it('asks once for a password that the machines share', async () => {
+    const askSecret = vi.fn(async () => 'secret');
+    const host = { stdin: { askSecret }, stdout: { write() {}, flushed() {} }, stderr: { write() {} } };
+    const services = ['m1', 'm2', 'm3'].map((machine) => ({ machine }) as Service);
+    await using machines = await connectTo({ host, flags: { text: () => '' } } as unknown as Invocation, services);
+    expect([machines.shells.size, askSecret.mock.calls.length]).toEqual([3, 1]);
+  });
+
   it('tells a refusal of sudo from a machine that ssh cannot use', async () => {
     await expect(open(['wrong'])).rejects.toThrow(/cannot become root on m1: sudo: incorrect password/);
-    await expect(open([], 'down')).rejects.toEqual(new UnreachableError('Host key verification failed.'));
+    await expect(open([], 'down')).rejects.toEqual(new UnreachableError('Host key\nverification failed.'));
   });
 
   it.each([

@@ -1,7 +1,17 @@
 import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process';
 import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
-import { cpSync, existsSync, mkdirSync, promises, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  promises,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { createSecureServer } from 'node:http2';
 import { globalAgent } from 'node:https';
 import { syncBuiltinESMExports } from 'node:module';
@@ -141,6 +151,37 @@ describe('the life of a cluster, with a kill between any two writes', () => {
     await killEverywhere('cert issue alice --role root');
     await succeeds('cert check');
     copy('c/alice', 'first');
+  });
+
+  it.skipIf(process.platform !== 'linux')('the commands use SSH when asked, or when the folder says so', async () => {
+    // While the file `closed` exists, a tunnel leads to a port at which nothing listens.
+    const program = `#!/bin/bash
+      cd "$(dirname "$0")"; echo "$*" >> logins; command=\${!#}
+      [ ! -e closed ] || command=\${command/ ${ports[0]} / ${ports[2]} }
+      exec sh -c "$command"`;
+    writeFileSync(bench.at('ssh'), program, { mode: 0o700 });
+    vi.stubEnv('PATH', `${bench.path}:${process.env.PATH}`);
+    const state = bench.read('c/cluster.json');
+    onTestFinished(() => {
+      vi.unstubAllEnvs();
+      bench.write('c/cluster.json', state);
+    });
+    await succeeds('cluster sync');
+    expect(existsSync(bench.at('logins'))).toBe(false);
+    await succeeds('cluster sync --ssh');
+    expect(bench.read('logins')).toContain(` 127.0.0.1 ${ports[0]} `);
+
+    bench.write('c/cluster.json', JSON.stringify({ ...JSON.parse(state), ssh: { user: 'ann' } }));
+    rmSync(bench.at('logins'));
+    await succeeds('cert check --ssh=false');
+    expect((await runAs('admin', 'get a')).code).toBe(0);
+    expect(existsSync(bench.at('logins'))).toBe(false);
+    await succeeds('cert check');
+    expect((await runAs('admin', 'doctor')).stdout).toMatch(/^m1 .* leader /m);
+    expect(bench.read('logins')).toMatch(new RegExp(`-l ann .* ${ports[1]} `));
+    expect(bench.read('logins')).not.toContain('sudo');
+    bench.write('closed', '');
+    await changesNothing('cert check', 'it cannot be checked: connection refused');
   });
 
   it('user passwd fails for a user who cannot log in with a password', async () => {

@@ -11,7 +11,7 @@ import { ADMIN } from '../../cluster-folder/names.js';
 import type { Invocation } from '../../command-line/command.js';
 import { hostOf, type MemberUrls } from '../../formats/member-address.js';
 import { failedWith } from '../../session/error-kinds.js';
-import { Administrator, leaderRemedy } from '../administrator.js';
+import { Administrator, leaderRemedy, tunnelHint } from '../administrator.js';
 import { OUTDATED_REMEDY, signOfLaterFiles, signOfOtherAuthority } from '../outdated-folder.js';
 import { checkConnections } from './check-connections.js';
 import { checkFile, checkSecrets } from './check-files.js';
@@ -73,6 +73,10 @@ async function askCluster(
 ): Promise<readonly MemberUrls[] | undefined> {
   const options = { identity, timeoutMs: flags.number('command-timeout') };
   const answers = await Promise.all(folder.state.members.map(({ clientUrl }) => probe(clientUrl, options)));
+  if (answers.every(({ kind }) => kind === 'unreachable')) {
+    for (const hint of tunnelHint(folder.state.members.map(({ clientUrl }) => clientUrl)))
+      report.add(folder.path, { severity: 'warning', cause: 'no member was reached', remedy: hint });
+  }
   if (!answers.some((each) => each.kind === 'accepted' && endOf(each.chain[0]!) > report.nowMs)) return undefined;
   await using admin = await Administrator.connect(invocation, folder);
   try {

@@ -2,6 +2,7 @@
  * One unattended round of renewals. Keys do not change, so old and new files work with each other. What is left to do
  * follows from the files and from what the members serve, so the next run completes one that was killed.
  */
+
 import { existsSync } from 'node:fs';
 import { commonNameOf, readCertificates } from '@kontiki/daemon/tls';
 import { Administrator, openFolder } from '../../administration/administrator.js';
@@ -20,6 +21,7 @@ import { absenceRemedy, absentClients } from '../../cluster-folder/issued-logins
 import { recordLifetimes, requestedLifetimeMs } from '../../cluster-folder/lifetimes.js';
 import { ADMIN } from '../../cluster-folder/names.js';
 import type { Invocation, Run } from '../../command-line/command.js';
+import { openTunnel } from '../../deploy/run/tunnel.js';
 import { replaceFile } from '../../files/durable-files.js';
 import { hostOf, type MemberUrls } from '../../formats/member-address.js';
 import { badArguments, Exit, ExitCode } from '../../process/exit.js';
@@ -49,6 +51,7 @@ export const autoRenew: Run = async (invocation) => {
   // The administrator's certificate may have expired, and nothing is written before the members were seen.
   const validMs = Math.min(DAY_MS, ...authority.chain.map((ca) => endOf(ca) - Date.now() - RETRY_MS));
   const identity = await authority.issue({ CN: 'root' }, { hosts: [], usages: ['client'] }, Math.max(validMs, 0));
+  await using _tunnel = await openTunnel(invocation, folder);
   await new Renewal(invocation, folder, authority, { identity, timeoutMs: flags.number('command-timeout') }).run();
 };
 

@@ -13,6 +13,7 @@ import { error } from '../../certificates/diagnose.js';
 import { ClusterFolder } from '../../cluster-folder/cluster-folder.js';
 import { type Invocation, inheritedFlags, type Run } from '../../command-line/command.js';
 import { applyEnvironment } from '../../command-line/environment.js';
+import { openTunnel } from '../../deploy/run/tunnel.js';
 import { parseHost } from '../../formats/member-address.js';
 import { badArguments, Exit, ExitCode } from '../../process/exit.js';
 import { Log } from '../../process/log.js';
@@ -30,8 +31,11 @@ export const check: Run = async (invocation) => {
     refuseFlags(flags, ['host', 'usage'], 'it is about the files of the arguments');
     if (meansFolder(invocation)) {
       refuseFlags(flags, ['cluster'], 'all members of the folder are checked');
-      await checkFolder(invocation, await ClusterFolder.open(folderPathOf(invocation)), report);
+      const folder = await ClusterFolder.open(folderPathOf(invocation));
+      await using _tunnel = await openTunnel(invocation, folder);
+      await checkFolder(invocation, folder, report);
     } else {
+      refuseFlags(flags, ['ssh', 'ssh-user'], 'it needs the cluster folder of --dir');
       await checkEndpoints(invocation, report);
     }
   }
@@ -49,7 +53,13 @@ function meansFolder({ flags, host: { env } }: Invocation): boolean {
 }
 
 async function checkArguments({ args, flags, host }: Invocation, report: Report): Promise<void> {
-  const unused = [...CONNECTION_FLAGS.filter((name) => name !== 'cacert' && name !== 'key'), 'dir', 'cluster'];
+  const unused = [
+    ...CONNECTION_FLAGS.filter((name) => name !== 'cacert' && name !== 'key'),
+    'dir',
+    'cluster',
+    'ssh',
+    'ssh-user',
+  ];
   refuseFlags(flags, unused, 'only the files of the arguments are checked');
   if (args.some((path) => /^https?:\/\//.test(path))) throw badArguments('name a running member with --endpoints');
   const given = {

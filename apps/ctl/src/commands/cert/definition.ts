@@ -1,5 +1,5 @@
 import type { Command } from '../../command-line/command.js';
-import { accepts, CA_KEY, DIR, existingCa, explained, VALID_FOR } from '../folder-commands.js';
+import { accepts, CA_KEY, DIR, existingCa, explained, SSH, VALID_FOR } from '../folder-commands.js';
 import { GROUPS } from '../groups.js';
 
 const ISSUE = `
@@ -54,6 +54,7 @@ export const certCommand: Command = {
       flags: [
         ...[
           DIR,
+          ...SSH,
           VALID_FOR,
           ...existingCa('sign with this CA certificate and write to ./NAME, without a cluster folder'),
         ],
@@ -106,7 +107,7 @@ export const certCommand: Command = {
       description: AUTO_RENEW,
       examples: 'kontikictl cert auto-renew --copy ./copy-certificates',
       flags: [
-        ...[DIR, CA_KEY],
+        ...[DIR, CA_KEY, ...SSH],
         { name: 'copy', type: 'string', isRequired: true, usage: 'program that copies files to a member or client' },
         {
           name: 'skip',
@@ -126,7 +127,7 @@ export const certCommand: Command = {
         {
           use: 'start',
           summary: 'Creates the new CA, and adds it to every CA file',
-          flags: [DIR, ...existingCa('use this existing CA certificate instead of creating a CA')],
+          flags: [DIR, ...SSH, ...existingCa('use this existing CA certificate instead of creating a CA')],
           check: accepts(0),
           load: async () => explained((await import('./replace-ca.js')).start),
         },
@@ -134,7 +135,7 @@ export const certCommand: Command = {
           use: 'switch',
           summary: 'Signs all certificates with the new CA, once every member trusts it',
           flags: [
-            ...[DIR, VALID_FOR, CA_KEY],
+            ...[DIR, VALID_FOR, CA_KEY, ...SSH],
             {
               name: 'clients-updated',
               type: 'bool',
@@ -149,6 +150,7 @@ export const certCommand: Command = {
           summary: 'Removes the old CA from every CA file, once nobody uses it',
           flags: [
             DIR,
+            ...SSH,
             { name: 'clients-updated', type: 'bool', usage: 'confirm that all clients have their new certificates' },
             {
               name: 'lock-out',
@@ -162,7 +164,7 @@ export const certCommand: Command = {
         {
           use: 'abort',
           summary: 'Cancels a replacement before the switch step, and removes the new CA from every CA file',
-          flags: [DIR],
+          flags: [DIR, ...SSH],
           check: accepts(0),
           load: async () => explained((await import('./replace-ca.js')).abort),
         },
@@ -174,6 +176,7 @@ export const certCommand: Command = {
       description: CHECK,
       flags: [
         DIR,
+        ...SSH,
         { name: 'within', type: 'string', initial: '30d', usage: 'fail if a certificate expires within this period' },
         { name: 'host', type: 'strings', usage: 'names and addresses that the files must be valid for' },
         {

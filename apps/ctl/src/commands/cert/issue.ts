@@ -18,6 +18,7 @@ import { loginsWith, wasIssued } from '../../cluster-folder/issued-logins.js';
 import { applicationLifetimeMs, recordLifetimes } from '../../cluster-folder/lifetimes.js';
 import { ADMIN } from '../../cluster-folder/names.js';
 import type { Invocation, Run } from '../../command-line/command.js';
+import { openTunnel } from '../../deploy/run/tunnel.js';
 import { createFolder, replaceFile } from '../../files/durable-files.js';
 import { parseHost } from '../../formats/member-address.js';
 import { toBytes } from '../../formats/text.js';
@@ -29,6 +30,7 @@ const { methods } = rpc.AuthDefinition;
 export const issue: Run = async (invocation) => {
   const { args, flags, host } = invocation;
   const name = args[0]!;
+  if (flags.isSet('ca-cert') || flags.isOn('offline')) refuseFlags(flags, ['ssh', 'ssh-user'], 'no member is asked');
   if (flags.isSet('ca-cert')) return issueWithoutFolder(invocation, name);
   // The administrator's certificate is what the cluster would be asked with.
   const isOffline = flags.isOn('offline') || name === ADMIN;
@@ -122,6 +124,7 @@ function identityOf({ flags }: Invocation, authority: Authority, name: string, v
  */
 async function prepareLogin(invocation: Invocation, folder: ClusterFolder, name: string): Promise<string | undefined> {
   const { flags, host } = invocation;
+  await using _tunnel = await openTunnel(invocation, folder);
   await using admin = await Administrator.connect(invocation, folder);
   if (!(await admin.isAuthEnabled())) {
     const remedy = `run \`${folder.command('cluster enable-auth')}\` first, or add --offline if that is intended`;

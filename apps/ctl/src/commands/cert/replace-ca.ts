@@ -2,6 +2,7 @@
  * Each step checks, records itself in cluster.json, and then rewrites files. A step that is recorded already only rewrites
  * the files, and the next one refuses until that is complete. Old and new files work with each other within a step.
  */
+
 import { X509Certificate } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { readdir, readFile, rm } from 'node:fs/promises';
@@ -22,6 +23,7 @@ import { loginsWith } from '../../cluster-folder/issued-logins.js';
 import { holderLifetimeMs, recordLifetimes } from '../../cluster-folder/lifetimes.js';
 import { ADMIN, MEMBER_NAME } from '../../cluster-folder/names.js';
 import type { Invocation, Run } from '../../command-line/command.js';
+import { openTunnel } from '../../deploy/run/tunnel.js';
 import { replaceFile } from '../../files/durable-files.js';
 
 /** Of the certificate with which the members are asked. Its key is never stored. */
@@ -98,6 +100,7 @@ async function signAll(invocation: Invocation, folder: ClusterFolder, pending: s
   if (folder.state.signer !== next) {
     await checkCaFiles(folder, 'cert replace-ca start');
     const identity = await authority.issue({ CN: MEMBER_NAME }, { hosts: [], usages: ['client'] }, PROBE_VALID_MS);
+    await using _tunnel = await openTunnel(invocation, folder);
     const obstacles = [...(await obstaclesToSwitch(invocation, folder, identity))];
     const servers = holders.flatMap(({ kind, certFile }) => (kind === 'member' ? [renewed.get(certFile) ?? []] : []));
     if (
@@ -156,6 +159,7 @@ export const finish: Run = async (invocation) => {
     if (signer !== next || !leaves.every((leaf) => isIssuedBy(leaf, authority!))) {
       refuse([`the step before is not complete: ${folder.command('cert replace-ca switch')}`]);
     }
+    await using _tunnel = await openTunnel(invocation, folder);
     const { obstacles, blind } = await obstaclesToFinish(invocation, folder, authority!);
     const clients = holders.flatMap(({ kind, name }) => (kind === 'client' ? [name] : [])).join(', ');
     const unseen = blind.length > 0 ? `the clients of ${blind.join(', ')}` : 'clients that are not connected';
@@ -189,7 +193,9 @@ Then: ${folder.command('cert check')}\n`);
 };
 
 /** Members that do not answer are no obstacle. */
-async function checkUpToDate({ flags }: Invocation, folder: ClusterFolder): Promise<void> {
+async function checkUpToDate(invocation: Invocation, folder: ClusterFolder): Promise<void> {
+  const { flags } = invocation;
+  await using _tunnel = await openTunnel(invocation, folder);
   const { certFile, keyFile } = folder.holder(ADMIN, 'client');
   const identity = await readPair({ certFile, keyFile }, true).catch(() => undefined);
   const signs = folder.state.members.map(async ({ name, clientUrl }) => {

@@ -9,6 +9,7 @@ import { applicationLifetimeMs, recordLifetimes } from '../../cluster-folder/lif
 import { DEPLOYMENTS_FILE } from '../../cluster-folder/names.js';
 import { inheritSettings } from '../../cluster-folder/shared-settings.js';
 import type { Run } from '../../command-line/command.js';
+import { openTunnel } from '../../deploy/run/tunnel.js';
 import { checkMembers, type MemberUrls, parseMember } from '../../formats/member-address.js';
 
 /** The member's folder is written last. Until then the command can be repeated, and finds its own learner. */
@@ -23,6 +24,7 @@ export const add: Run = async (invocation) => {
     throw new Error(`${folder.at(name)} exists: choose another name, or move the folder of a removed member away`);
   }
   const authority = await folderAuthority(invocation, folder);
+  await using _tunnel = await openTunnel(invocation, folder);
   await using admin = await Administrator.connect(invocation, folder);
   const members = await admin.members();
   const waiting = members.find((each) => each.name === '' && each.peerURLs.includes(peerUrl));

@@ -1,6 +1,6 @@
 import type { Command } from '../../command-line/command.js';
 import type { Flag } from '../../command-line/flag.js';
-import { accepts, CA_KEY, DIR, existingCa, explained, VALID_FOR } from '../folder-commands.js';
+import { accepts, CA_KEY, DIR, existingCa, explained, SSH, SSH_USER, VALID_FOR } from '../folder-commands.js';
 import { GROUPS } from '../groups.js';
 
 const INIT = `
@@ -78,14 +78,14 @@ export const clusterCommand: Command = {
     {
       use: 'enable-auth',
       summary: 'Creates the user root and enables authentication, once the members run',
-      flags: [DIR],
+      flags: [DIR, ...SSH],
       check: accepts(0),
       load: async () => explained((await import('./enable-auth.js')).enableAuth),
     },
     {
       use: 'add <name=host>',
       summary: 'Adds a learner to the running cluster, and writes its folder',
-      flags: [DIR, VALID_FOR, CA_KEY],
+      flags: [DIR, VALID_FOR, CA_KEY, ...SSH],
       check: accepts(1),
       load: async () => explained((await import('./add.js')).add),
     },
@@ -99,7 +99,7 @@ export const clusterCommand: Command = {
     {
       use: 'sync',
       summary: 'Updates the member list in the cluster folder, for example after `member remove`',
-      flags: [DIR],
+      flags: [DIR, ...SSH],
       check: accepts(0),
       load: async () => explained((await import('./sync.js')).sync),
     },
@@ -112,7 +112,7 @@ export const clusterCommand: Command = {
         DIR,
         { name: 'package', type: 'string', usage: 'Debian package to install (default: use the installed programs)' },
         { name: 'dry-run', type: 'bool', usage: 'print the plan, and change nothing' },
-        { name: 'ssh-user', type: 'string', usage: 'user on the machines (default: as in your SSH configuration)' },
+        SSH_USER,
         { name: 'start', type: 'strings', usage: 'stopped members to start, or `backup`' },
         { name: 'files-only', type: 'bool', usage: 'only install and copy for the named members; needs no quorum' },
         { name: 'allow-downtime', type: 'bool', usage: 'restart members even if the others then have no quorum' },

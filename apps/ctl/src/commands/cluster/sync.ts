@@ -1,8 +1,10 @@
 import { Administrator, openFolder } from '../../administration/administrator.js';
 import type { Run } from '../../command-line/command.js';
+import { openTunnel } from '../../deploy/run/tunnel.js';
 
 export const sync: Run = async (invocation) => {
   await using folder = await openFolder(invocation);
+  await using _tunnel = await openTunnel(invocation, folder);
   await using admin = await Administrator.connect(invocation, folder);
   const members = await admin.memberUrls();
   await folder.setMembers(members);

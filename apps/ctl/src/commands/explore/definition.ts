@@ -1,5 +1,6 @@
 import type { Command } from '../../command-line/command.js';
 import type { Flag } from '../../command-line/flag.js';
+import { SSH } from '../folder-commands.js';
 import { GROUPS } from '../groups.js';
 
 const group = GROUPS.additions;
@@ -30,6 +31,7 @@ the remedy. It changes nothing, works with etcd and without a quorum, and says w
 members in --endpoints, so that it can find those that have formed a separate cluster.
 
 The exit code is 1 if something needs action. --command-timeout limits the whole run, and defaults to 6s here.
+With --ssh it is 15s. That flag needs the certificate of a cluster folder, as after \`. cluster/admin/env\`.
 `;
 
 export const exploreCommands: readonly Command[] = [
@@ -37,6 +39,7 @@ export const exploreCommands: readonly Command[] = [
     use: 'doctor',
     summary: 'Finds what is wrong with a cluster, and says how to fix it',
     description: DOCTOR_DESCRIPTION,
+    flags: SSH,
     group,
     isAddition: true,
     check: (args) => (args.length === 0 ? undefined : 'doctor takes no arguments: name the members with --endpoints'),

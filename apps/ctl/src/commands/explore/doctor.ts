@@ -1,26 +1,36 @@
 import { needsAction } from '@kontiki/diagnosis';
+import { tunnelHint } from '../../administration/administrator.js';
 import type { Run } from '../../command-line/command.js';
+import { folderOf, openTunnel } from '../../deploy/run/tunnel.js';
 import { examine } from '../../doctor/examine.js';
 import { diagnosisLines } from '../../printers/diagnosis-lines.js';
 import { badArguments, Exit, ExitCode } from '../../process/exit.js';
+import { explained } from '../folder-commands.js';
 import { readSettings } from '../with-session.js';
 
 const DEFAULT_TIMEOUT_MS = 6000;
 const MIN_TIMEOUT_MS = 2000;
 
-export const doctor: Run = async (invocation) => {
+export const doctor: Run = explained(async (invocation) => {
   const { flags, host } = invocation;
   const { settings } = await readSettings(invocation);
   const format = flags.text('write-out');
-  const timeoutMs = flags.isSet('command-timeout') ? flags.number('command-timeout') : DEFAULT_TIMEOUT_MS;
   if (format !== 'simple' && format !== 'json') throw badArguments('doctor supports --write-out simple and json');
-  if (timeoutMs < MIN_TIMEOUT_MS) throw badArguments('doctor needs a --command-timeout of at least 2s');
+  if (flags.number('command-timeout') < MIN_TIMEOUT_MS)
+    throw badArguments('doctor needs a --command-timeout of at least 2s');
   if (settings.endpoints.length === 0) throw badArguments('name at least one member with --endpoints');
-  const diagnosis = await examine(settings, timeoutMs);
+  const folder = await folderOf(flags.text('cert'), settings.endpoints);
+  if (folder === undefined && flags.isOn('ssh'))
+    throw badArguments('--ssh needs the endpoints and a certificate of a cluster folder: run `. cluster/admin/env`');
+  await using _tunnel = folder && (await openTunnel(invocation, folder));
+  const timeoutMs = flags.isSet('command-timeout') ? flags.number('command-timeout') : DEFAULT_TIMEOUT_MS;
+  const found = await examine(settings, timeoutMs);
+  const hints = folder !== undefined && found.members.length === 0 ? tunnelHint(settings.endpoints) : [];
+  const diagnosis = { ...found, unchecked: [...found.unchecked, ...hints] };
   const lines =
     format === 'json'
       ? [JSON.stringify({ needsAction: needsAction(diagnosis), ...diagnosis })]
       : diagnosisLines(diagnosis);
   host.stdout.write(`${lines.join('\n')}\n`);
   if (needsAction(diagnosis)) throw new Exit(ExitCode.Error);
-};
+});

@@ -4,7 +4,7 @@
 import type { ChildProcessWithoutNullStreams } from 'node:child_process';
 import { once } from 'node:events';
 import serve from './scripts/serve.sh?raw';
-import { READY, SSH_FAILED, type SshTarget, startSsh, UnreachableError } from './ssh.js';
+import { READY, reportSlowLogin, SSH_FAILED, type SshTarget, startSsh, UnreachableError } from './ssh.js';
 import { type AskPassword, BECOME_ROOT, PASSWORD_PROMPT, SudoDialogue } from './sudo.js';
 
 const HEARTBEAT_MS = 20_000;
@@ -12,6 +12,8 @@ const MAX_ERROR_CHARACTERS = 4096;
 
 export interface ShellOptions extends Omit<SshTarget, 'machine'> {
   readonly askPassword: AskPassword;
+  /** Gets lines about a slow login. */
+  readonly report?: (text: string) => void;
 }
 
 /** A root shell on one machine. While it is open, no other deployment gets one. */
@@ -20,23 +22,26 @@ export class RemoteShell implements AsyncDisposable {
   readonly #ssh: ChildProcessWithoutNullStreams;
   readonly #chunks: AsyncIterator<Buffer>;
   readonly #closed: Promise<unknown>;
+  readonly #endReport: () => void;
   #buffer: Buffer = Buffer.alloc(0);
   #errors = '';
   #heartbeat: NodeJS.Timeout | undefined;
   #queue: Promise<unknown> = Promise.resolve();
 
-  private constructor(machine: string, { user, controlPath, askPassword }: ShellOptions) {
+  private constructor(machine: string, { user, controlPath, askPassword, report = () => {} }: ShellOptions) {
     this.target = { machine, user, controlPath };
     const sudo = new SudoDialogue(machine, askPassword);
     this.#ssh = startSsh(this.target, 'yes', BECOME_ROOT);
+    this.#endReport = reportSlowLogin(this.#ssh, machine, report);
     this.#chunks = this.#ssh.stdout[Symbol.asyncIterator]();
     this.#closed = once(this.#ssh, 'close').catch((error: Error) => {
       this.#errors = `${error.message}: install the OpenSSH client`;
     });
     this.#ssh.stderr.setEncoding('utf8').on('data', (text: string) => {
-      this.#errors = (this.#errors + text).slice(-MAX_ERROR_CHARACTERS);
+      this.#errors = (this.#errors + text.replaceAll('\r', '')).slice(-MAX_ERROR_CHARACTERS);
       if (this.#heartbeat !== undefined || !this.#errors.includes(PASSWORD_PROMPT)) return;
       this.#errors = this.#errors.replace(PASSWORD_PROMPT, '');
+      this.#endReport();
       void sudo.answer(this.#ssh.stdin);
     });
   }
@@ -51,6 +56,8 @@ export class RemoteShell implements AsyncDisposable {
       const remedy =
         'Check the password. The user must be root, or may run any command with sudo, without `requiretty`';
       throw new Error(`cannot become root on ${machine}: ${(cause as Error).message}\n${remedy}`, { cause });
+    } finally {
+      shell.#endReport();
     }
     shell.#ssh.stdin.write(serve);
     const status = await shell.#readLine();
@@ -79,7 +86,9 @@ export class RemoteShell implements AsyncDisposable {
       const [code, outBytes = 0, errorBytes = 0] = (await this.#readLine()).split(' ').map(Number);
       const [out, errors] = [await this.#read(outBytes), await this.#read(errorBytes)];
       if (code === 0) return out;
-      throw new Error(errors.toString().trim().slice(-MAX_ERROR_CHARACTERS) || `a command exited with ${code}`);
+      throw new Error(
+        errors.toString().replaceAll('\r', '').trim().slice(-MAX_ERROR_CHARACTERS) || `a command exited with ${code}`,
+      );
     });
     this.#queue = result.catch(() => undefined);
     return result;

@@ -8,6 +8,8 @@ export const READY = 'kontiki-ready';
 /** The exit code of `ssh` itself. */
 export const SSH_FAILED = 255;
 
+const SLOW_LOGIN_MS = 3000;
+
 /** `ssh` could not connect or log in, or its connection broke. */
 export class UnreachableError extends Error {}
 
@@ -27,6 +29,8 @@ export function startSsh(
   const shared = controlPath === undefined ? [] : ['-S', controlPath.replaceAll('%', '%%')];
   const settings = [
     ...['ConnectTimeout=20', 'ServerAliveInterval=15', 'RemoteCommand=none'],
+    // A quieter level hides the server's messages about the login, and a louder one buries the errors.
+    'LogLevel=INFO',
     // The machine needs neither the user's agent nor forwarded ports.
     ...['ForwardAgent=no', 'ClearAllForwardings=yes'],
     ...(controlPath === undefined ? [] : [`ControlMaster=${isMaster}`, 'ControlPersist=no']),
@@ -37,4 +41,34 @@ export function startSsh(
   // The end of its output shows that it has exited.
   ssh.stdin.on('error', () => {});
   return ssh;
+}
+
+/**
+ * Says that a slow login is awaited, and from then on passes on what `ssh` prints, such as a URL at which to confirm it.
+ *
+ * @returns ends that
+ */
+export function reportSlowLogin(
+  ssh: ChildProcessWithoutNullStreams,
+  machine: string,
+  report: (text: string) => void,
+): () => void {
+  let [held, isSlow] = ['', false];
+  const onData = (text: string): void => {
+    held += text.replaceAll('\r', '');
+    const end = held.lastIndexOf('\n') + 1;
+    if (!isSlow || end === 0) return;
+    report(held.slice(0, end).replace(/^(?=.)/gm, '  '));
+    held = held.slice(end);
+  };
+  const timer = setTimeout(() => {
+    isSlow = true;
+    report(`Waiting for ssh to log in to ${machine}\n`);
+    onData('');
+  }, SLOW_LOGIN_MS);
+  ssh.stderr.setEncoding('utf8').on('data', onData);
+  return () => {
+    clearTimeout(timer);
+    ssh.stderr.off('data', onData);
+  };
 }

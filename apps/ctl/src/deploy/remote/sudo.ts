@@ -5,9 +5,11 @@ import type { Writable } from 'node:stream';
 import { READY } from './ssh.js';
 
 export const PASSWORD_PROMPT = 'kontiki-password:';
+/** `ssh` may log the command, which must not look like the prompt. */
+const SPLIT_PROMPT = PASSWORD_PROMPT.replace('-', '""-');
 
 /** The user's login shell may be any, so this has no backslash and one line. */
-export const BECOME_ROOT = `sh -c 's=; [ "$(id -u)" = 0 ] || s="sudo -S -p ${PASSWORD_PROMPT}"; exec $s bash -c "echo ${READY}; exec bash"'`;
+export const BECOME_ROOT = `sh -c 's=; [ "$(id -u)" = 0 ] || s="sudo -S -p ${SPLIT_PROMPT}"; exec $s bash -c "echo ${READY}; exec bash"'`;
 
 export type AskPassword = (prompt: string) => Promise<string>;
 
@@ -23,7 +25,7 @@ export class SudoDialogue {
 
   /** Answers one prompt. Without a password it ends the input, and `sudo` fails. */
   async answer(input: Writable): Promise<void> {
-    const prompt = `${this.#hasAsked ? 'That was wrong. ' : ''}Password for sudo on ${this.#machine}: `;
+    const prompt = `Password for sudo on ${this.#machine}${this.#hasAsked ? ', which has rejected the last one' : ''}: `;
     this.#hasAsked = true;
     const password = await this.#askPassword(prompt).catch(() => '');
     if (password === '') input.end();

@@ -9,6 +9,7 @@ import { Deployment } from './deployment.js';
 import { connect } from './machines.js';
 import { performSteps, printSteps } from './perform.js';
 import { survey } from './survey.js';
+import { recordTunnel } from './tunnel.js';
 import { TunnelledCluster } from './tunnelled-cluster.js';
 
 export interface DeployRequest {
@@ -48,5 +49,6 @@ export async function runDeployment(invocation: Invocation, request: DeployReque
   await addDeployments(folder, [...recorded, ...(plan.steps.length > 0 ? [id] : [])]);
   const deployment = new Deployment({ ...request, id, invocation, facts, shells: machines.shells, cluster });
   await performSteps(host, plan.steps, deployment);
+  if (options.filesOnly === undefined && plan.left.length === 0) await recordTunnel(invocation, folder);
   return plan;
 }
