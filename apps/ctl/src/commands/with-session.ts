@@ -1,13 +1,14 @@
 import { type Invocation, inheritedFlags, nameOf } from '../command-line/command.js';
 import { applyEnvironment, variableOf } from '../command-line/environment.js';
 import { createPrinter, type Printer } from '../printers/printer.js';
-import { Exit, ExitCode } from '../process/exit.js';
 import { Log } from '../process/log.js';
-import { CallError, toCallError } from '../session/call-error.js';
+import { toCallError } from '../session/call-error.js';
 import { endpointsOf } from '../session/discovery.js';
 import { failedWith } from '../session/error-kinds.js';
 import { type CallOptions, Session } from '../session/session.js';
 import { credentialsOf, limitsOf, readTls, type Settings, type TlsFlags, tlsFlagsOf } from '../session/settings.js';
+
+export { exitWith } from '../session/exit-with.js';
 
 /** Variables of `watch` that stand for arguments. */
 const WATCH_VARIABLES = ['ETCDCTL_WATCH_KEY', 'ETCDCTL_WATCH_RANGE_END'];
@@ -98,14 +99,4 @@ export async function withLongSession(
     log.warn('retrying after a failure', { endpoint: error.endpoint, error: failure.obstacle ?? failure.description });
   });
   await use({ ...prepared, session });
-}
-
-/** For `catch`: ends the program with the error of a call. */
-export function exitWith(
-  code: number = ExitCode.Error,
-  describe: (message: string, error: CallError) => string = (message) => message,
-): (error: unknown) => never {
-  return (error) => {
-    throw error instanceof CallError ? new Exit(code, describe(error.message, error), { cause: error }) : error;
-  };
 }

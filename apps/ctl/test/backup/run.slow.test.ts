@@ -1,7 +1,7 @@
 import { SeededRandom } from '@kontiki/std';
 import { describe, expect, it } from 'vitest';
 import { indexName } from '../../src/backup/format/file-names.js';
-import { formatMetrics } from '../../src/backup/metrics.js';
+import { formatMetrics } from '../../src/backup/write/metrics.js';
 import { BucketPlace, DirectoryPlace } from './model/places.js';
 import { CIPHER, World } from './model/world.js';
 

@@ -114,10 +114,21 @@ export function besideDataDirectory(flags: Flags): readonly string[] {
   return directory === '' ? ['.'] : [directory, dirname(directory)];
 }
 
+export interface OpenedBackup extends ReaderOptions {
+  /** Ages are measured from this time of day. Reading a large backup takes long, and must not make it look old. */
+  readonly openedMs: number;
+}
+
 /** The backup that `--from` names. @throws Exit, BackupError */
-export async function openBackup(flags: Flags, preferred?: readonly string[]): Promise<ReaderOptions> {
+export async function openBackup(flags: Flags, preferred?: readonly string[]): Promise<OpenedBackup> {
+  const openedMs = systemClock.now();
   const decryptor = await openDecryptor(flags);
-  return { storage: await openStorage(flags, flags.text('from')), scratch: scratchOf(flags, preferred), decryptor };
+  return {
+    storage: await openStorage(flags, flags.text('from')),
+    scratch: scratchOf(flags, preferred),
+    decryptor,
+    openedMs,
+  };
 }
 
 /** @throws Exit */

@@ -1,32 +1,18 @@
-import { createHash } from 'node:crypto';
-import { fromLatin1, toLatin1 } from '@kontiki/std';
-import { systemClock } from '@kontiki/std/node';
+import { fromLatin1 } from '@kontiki/std';
 import { TransferError } from '@kontiki/transfer';
+import { planKeyRestore } from '../../backup/into-cluster.js';
 import { fetchPoint } from '../../backup/locations/fetch-point.js';
-import { type KeySelector, outermost } from '../../backup/read/key-selection.js';
 import { isRelativePoint } from '../../backup/read/point.js';
-import { type KeyState, readKeys } from '../../backup/read/prefix-state.js';
-import { findTouchedKeys } from '../../backup/touched-keys.js';
-import {
-  applyUndo,
-  type Difference,
-  type EndedLeases,
-  orderWrites,
-  planUndo,
-  type UndoPlan,
-} from '../../backup/undo.js';
+import { type Difference, type EndedLeases, orderWrites, type UndoPlan } from '../../backup/undo.js';
 import type { Invocation } from '../../command-line/command.js';
 import { forCell, toText } from '../../formats/text.js';
 import { badArguments, Exit, ExitCode } from '../../process/exit.js';
 import { openProgress } from '../../process/progress.js';
-import { listQuotas, withRateDelay } from '../../session/bulk-writes.js';
-import { failedWith } from '../../session/error-kinds.js';
+import { listQuotas } from '../../session/bulk-writes.js';
 import { withSession } from '../with-session.js';
 import { selectorsOf } from './flag-values.js';
 
 const ENDED_LEASES: readonly EndedLeases[] = ['skip', 'grant', 'detach'];
-/** For a lease of format 1 that had ended before its TTL could be asked for. */
-const DEFAULT_TTL_SECONDS = 60;
 
 /** `backup restore --into-cluster`: a dry run, or with `--apply` the writes. */
 export async function restoreIntoCluster(invocation: Invocation): Promise<void> {
@@ -55,22 +41,14 @@ export async function restoreIntoCluster(invocation: Invocation): Promise<void> 
         ({ notes } = position);
       },
     });
-    const wanted = await readKeys(point, selectors);
     const options = { session, limits: limited, selectors, endedLeases };
-    const plan = await planUndo(options, wanted, flags.number('apply')).catch((error: Error) => {
-      if (!failedWith(error, 'Compacted', 'FutureRev')) throw error;
-      throw new Exit(ExitCode.Error, `${error.message}: repeat the dry run, without --plan and --apply`, {
-        cause: error,
-      });
-    });
-    const planId = identifyPlan(selectors, wanted, endedLeases, plan);
+    const { plan, planId, ttlOf, apply } = await planKeyRestore(point, options, flags.number('apply'));
     if (flags.isSet('plan') && flags.text('plan') !== planId) {
       throw badArguments(
         'the dry run of this --plan had other keys, another point, another cluster or other --ended-leases, or a lease has ended ' +
           'or returned since. Nothing was written: repeat the dry run, without --plan and --apply',
       );
     }
-    const ttlOf = (id: bigint): number => point.leases.get(id) ?? DEFAULT_TTL_SECONDS;
     const line = (text: string): void => host.stdout.write(`${text}\n`);
     for (const difference of plan.differences) line(describe(difference, endedLeases, ttlOf));
     line(summarize(plan, point.revision));
@@ -95,9 +73,7 @@ export async function restoreIntoCluster(invocation: Invocation): Promise<void> 
       );
     }
     const bar = await openProgress(host, 'write');
-    const touchedKeys = findTouchedKeys.bind(undefined, session, systemClock);
-    const writing = { ...options, quotas, limits: withRateDelay(limited, quotas) };
-    const conflicts = await applyUndo({ ...writing, ttlOf, touchedKeys, onProgress: bar.update }, wanted, plan)
+    const conflicts = await apply(quotas, bar.update)
       .finally(() => bar.close())
       .catch(exitForWrite);
     for (const key of conflicts) line(`changed meanwhile  ${shown(key)}`);
@@ -118,29 +94,6 @@ function exitForWrite(cause: Error): never {
   const outcome =
     cause instanceof TransferError ? '. Nothing was written' : ': a part may be written; the same command continues';
   throw new Exit(ExitCode.Error, cause.message + outcome, { cause });
-}
-
-/** A checksum of all that a plan is made from. */
-function identifyPlan(
-  selectors: readonly KeySelector[],
-  wanted: ReadonlyMap<string, KeyState>,
-  endedLeases: EndedLeases,
-  { clusterId, revision, differences }: UndoPlan,
-): string {
-  const hash = createHash('sha256');
-  const add = (...fields: readonly unknown[]): void => void hash.update(JSON.stringify(fields.map(String)));
-  add(
-    clusterId,
-    revision,
-    endedLeases,
-    ...outermost(selectors)
-      .map(({ key, isPrefix }) => `${isPrefix} ${toLatin1(key)}`)
-      .sort(),
-  );
-  for (const key of [...wanted.keys()].sort()) add(key, wanted.get(key)!.value, wanted.get(key)!.lease);
-  // An interrupted run may have granted them.
-  if (endedLeases !== 'grant') add(...differences.flatMap(({ endedLease }) => endedLease ?? []));
-  return hash.digest('hex').slice(0, 8);
 }
 
 function describe(

@@ -1,4 +1,3 @@
-import { systemClock } from '@kontiki/std/node';
 import { openBackup } from '../../backup/locations/open.js';
 import { pruneBackup } from '../../backup/prune.js';
 import type { Run } from '../../command-line/command.js';
@@ -14,10 +13,11 @@ export const prune: Run = withReasons(async ({ flags, host }) => {
   if (keep === undefined) throw badArguments('name --keep, --keep-full, --keep-hourly, --keep-daily or --keep-weekly');
   const status = new StatusLine(host);
   let readBytes = 0;
+  const backup = await openBackup(flags);
   const { files, keptChains, damage } = await pruneBackup({
-    ...(await openBackup(flags)),
+    ...backup,
     keep,
-    nowMs: systemClock.now(),
+    nowMs: backup.openedMs,
     isDryRun,
     onRead: (bytes) => {
       readBytes += bytes;

@@ -13,8 +13,6 @@ const MAX_AGE_MS = 30 * 60_000;
 
 export const verify: Run = withReasons(async ({ flags, host }) => {
   const location = flags.text('from');
-  // Reading a large backup takes long, and must not make it look old.
-  const startMs = Date.now();
   const backup = await openBackup(flags);
   const bar = await openProgress(host, 'verify');
   const { catalog, lost, ranges } = await verifyBackup({ ...backup, onProgress: bar.update }).finally(() =>
@@ -22,7 +20,10 @@ export const verify: Run = withReasons(async ({ flags, host }) => {
   );
   for (const each of findBreaks(catalog)) host.stderr.write(`${describeBreak(each)}\n`);
   const namesChains = hasSeveralChains(catalog.records);
-  const ageMs = Math.max(0, startMs - ranges.reduce((newest, { lastTimeMs }) => Math.max(newest, lastTimeMs), 0));
+  const ageMs = Math.max(
+    0,
+    backup.openedMs - ranges.reduce((newest, { lastTimeMs }) => Math.max(newest, lastTimeMs), 0),
+  );
   const restorable =
     ranges.length === 0
       ? 'nothing can be restored'

@@ -1,11 +1,12 @@
 import type { Run } from '../../command-line/command.js';
+import { Writers } from '../../keys/writers.js';
 import { Exit, ExitCode } from '../../process/exit.js';
 import type { Output } from '../../process/host.js';
 import { openProgress } from '../../process/progress.js';
 import { fetchMetrics } from '../../session/metrics.js';
 import type { Settings } from '../../session/settings.js';
 import { prepare } from '../with-session.js';
-import { loadOf, Writers } from './load.js';
+import { cleanupOf, loadOf } from './flag-values.js';
 
 const LOADS = {
   s: { keys: 10_000, clients: 50 },
@@ -40,7 +41,7 @@ export const checkDatascale: Run = async (invocation) => {
   );
   bar.close();
   const after = await memoryOf(prepared.settings, 'after', host.stdout);
-  await writers.cleanUp(flags);
+  await writers.cleanUp(cleanupOf(flags));
   if (writers.reportErrors()) throw new Exit(ExitCode.Error);
   host.stdout.write(`PASS: Approximate system memory used : ${((after - before) / MIB).toFixed(2)} MB.\n`);
 };

@@ -1,9 +1,10 @@
 import type { Run } from '../../command-line/command.js';
+import { Writers } from '../../keys/writers.js';
 import { Exit, ExitCode } from '../../process/exit.js';
 import { interruption } from '../../process/interruption.js';
 import { openProgress } from '../../process/progress.js';
 import { prepare } from '../with-session.js';
-import { loadOf, Writers } from './load.js';
+import { cleanupOf, loadOf } from './flag-values.js';
 
 const LOADS = {
   s: { writesPerSecond: 150, clients: 50 },
@@ -44,7 +45,7 @@ export const checkPerf: Run = async (invocation) => {
   );
   const seconds = elapsedMs() / 1000;
   bar.close();
-  await writers.cleanUp(flags);
+  await writers.cleanUp(cleanupOf(flags));
   stop();
   if (signal.aborted) throw new Exit(ExitCode.Error, 'context canceled');
 

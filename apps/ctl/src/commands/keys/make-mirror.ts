@@ -1,18 +1,14 @@
-import type { KeyEvent } from '@kontiki/client';
-import { type DeepPartial, rpc } from '@kontiki/proto';
 import type { Invocation, Run } from '../../command-line/command.js';
 import { toBytes } from '../../formats/text.js';
+import { Mirror } from '../../keys/mirror.js';
 import { badArguments, Exit, ExitCode } from '../../process/exit.js';
 import type { Host } from '../../process/host.js';
 import { toCallError } from '../../session/call-error.js';
-import { pagesOf } from '../../session/pages.js';
 import { Session } from '../../session/session.js';
 import { limitsOf, readCredentials, readTls, type Settings } from '../../session/settings.js';
 import { exitWith, withSession } from '../with-session.js';
 
-const { methods } = rpc.KVDefinition;
 const REPORT_MS = 30_000;
-type Operation = DeepPartial<rpc.RequestOp>;
 
 /** Copies what is there, then every change, a transaction for each revision. It only ends by a failure. */
 export const makeMirror: Run = async (invocation) => {
@@ -41,61 +37,6 @@ export const makeMirror: Run = async (invocation) => {
     });
   });
 };
-
-/** Keys of one cluster that are kept the same in another. */
-class Mirror {
-  /** Keys and changes written so far. */
-  count = 0;
-  readonly #source: Session;
-  readonly #destination: Session;
-  readonly #prefix: Uint8Array;
-  readonly #newPrefix: Uint8Array;
-  readonly #maxOps: number;
-
-  constructor(source: Session, destination: Session, prefix: Uint8Array, newPrefix: Uint8Array, maxOps: number) {
-    this.#source = source;
-    this.#destination = destination;
-    this.#prefix = prefix;
-    this.#newPrefix = newPrefix;
-    this.#maxOps = maxOps;
-  }
-
-  /** Copies every key as of one revision. @returns that revision */
-  async copy(): Promise<number> {
-    let revision = 0;
-    for await (const page of pagesOf(this.#source, this.#prefix)) {
-      revision = page.revision;
-      for (const { key, value } of page.kvs) {
-        await this.#destination.call(methods.put, { key: this.#renamed(key), value });
-        this.count++;
-      }
-    }
-    return revision;
-  }
-
-  /** Repeats every change from a revision on. */
-  async follow(from: number): Promise<void> {
-    const keys = this.#source.client.namespace('', { keys: 'bytes' });
-    const target = this.#prefix.length === 0 ? { start: Uint8Array.of(0) } : { prefix: this.#prefix };
-    for await (const { events } of keys.watch(target, { from, as: 'bytes' }).batches()) {
-      for (let at = 0; at < events.length; at += this.#maxOps) {
-        const success = events.slice(at, at + this.#maxOps).map((event) => this.#operation(event));
-        await this.#destination.call(methods.txn, { success });
-        this.count += success.length;
-      }
-    }
-  }
-
-  #operation(event: KeyEvent<Uint8Array, Uint8Array>): Operation {
-    const key = this.#renamed(event.key);
-    if (event.type === 'delete') return { request: { $case: 'requestDeleteRange', value: { key } } };
-    return { request: { $case: 'requestPut', value: { key, value: event.kv.value } } };
-  }
-
-  #renamed(key: Uint8Array): Uint8Array {
-    return Buffer.concat([this.#newPrefix, key.subarray(this.#prefix.length)]);
-  }
-}
 
 async function report(mirror: Mirror, { stdout, sleep }: Host): Promise<void> {
   for (;;) {

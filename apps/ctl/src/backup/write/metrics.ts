@@ -1,5 +1,6 @@
 import { renameSync, writeFileSync } from 'node:fs';
-import type { BackupHealth } from './write/options.js';
+import type { Logger } from '@kontiki/std';
+import type { BackupHealth } from './options.js';
 
 const { createServer } = process.getBuiltinModule('node:http');
 
@@ -55,4 +56,40 @@ export async function serveMetrics(host: string, port: number, health: () => Bac
   });
   await new Promise<void>((resolve, reject) => server.once('error', reject).listen(port, host || undefined, resolve));
   return { [Symbol.dispose]: () => server.close().closeAllConnections() };
+}
+
+export interface MetricsTargets {
+  /** Where `/metrics` is served. An empty host stands for all addresses. */
+  readonly address: { readonly host: string; readonly port: number } | undefined;
+  /** The file for the textfile collector; empty for none. */
+  readonly path: string;
+}
+
+export interface Metrics extends Disposable {
+  update(health: BackupHealth): void;
+  /** The run ends with an error. */
+  fail(): void;
+}
+
+/** @throws Error if the address cannot be used */
+export async function openMetrics({ address, path }: MetricsTargets, logger: Logger): Promise<Metrics> {
+  let health: BackupHealth = { newest: undefined, fullTimeMs: undefined, failures: 0 };
+  const server = address && (await serveMetrics(address.host, address.port, () => health));
+  const update = (latest: BackupHealth): void => {
+    health = latest;
+    try {
+      if (path !== '') writeMetrics(path, health);
+    } catch (error) {
+      // The backup matters more, and the alert on its age tells.
+      logger.warn('the metrics cannot be written', { error: (error as Error).message });
+    }
+  };
+  return {
+    update,
+    fail() {
+      // The file may be that of a service, if this run has reported nothing.
+      if (health.newest !== undefined && health.failures === 0) update({ ...health, failures: 1 });
+    },
+    [Symbol.dispose]: () => server?.[Symbol.dispose](),
+  };
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { editorCommand, fileNameOf } from './edit.js';
+import { editorCommand, fileNameOf } from './edit-key.js';
 
 it.each([
   ['notepad', ['notepad']],

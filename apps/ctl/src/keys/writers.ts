@@ -1,24 +1,23 @@
 import { randomBytes } from 'node:crypto';
 import { rpc } from '@kontiki/proto';
-import type { Flags } from '../../command-line/flag.js';
-import { quote } from '../../formats/go/quote.js';
-import { prefixEnd } from '../../formats/prefix-end.js';
-import { toBytes } from '../../formats/text.js';
-import { Exit, ExitCode } from '../../process/exit.js';
-import type { Host } from '../../process/host.js';
-import type { CallError } from '../../session/call-error.js';
-import { Session } from '../../session/session.js';
-import { exitWith, type Prepared } from '../with-session.js';
+import { quote } from '../formats/go/quote.js';
+import { prefixEnd } from '../formats/prefix-end.js';
+import { toBytes } from '../formats/text.js';
+import { Exit, ExitCode } from '../process/exit.js';
+import type { Host } from '../process/host.js';
+import type { Log } from '../process/log.js';
+import type { CallError } from '../session/call-error.js';
+import { exitWith } from '../session/exit-with.js';
+import { Session } from '../session/session.js';
+import type { Settings } from '../session/settings.js';
 
 const { methods } = rpc.KVDefinition;
 const CLEANUP = { timeoutMs: 30_000 };
 
-/** What a check writes with: `s`, `m`, `l` or `xl`, or their long names. */
-export function loadOf<Load>(flags: Flags, loads: Readonly<Record<'s' | 'm' | 'l' | 'xl', Load>>): Load {
-  const asked = flags.text('load');
-  const short = { s: 's', small: 's', m: 'm', medium: 'm', l: 'l', large: 'l', xl: 'xl', xLarge: 'xl' }[asked];
-  if (short === undefined) throw new Exit(ExitCode.BadFeature, `unknown load option ${asked}`);
-  return loads[short as keyof typeof loads];
+/** What is removed after the keys: their history, and the space that it took on the disk. */
+export interface Cleanup {
+  readonly compacts: boolean;
+  readonly defragments: boolean;
 }
 
 /** Sessions that write at the same time. */
@@ -38,7 +37,12 @@ export class Writers implements AsyncDisposable {
   }
 
   /** @throws Exit when there are keys with the prefix already: they would be deleted at the end */
-  static async open({ settings, log }: Prepared, count: number, prefix: string, host: Host): Promise<Writers> {
+  static async open(
+    { settings, log }: { readonly settings: Settings; readonly log: Log },
+    count: number,
+    prefix: string,
+    host: Host,
+  ): Promise<Writers> {
     const sessions = await Promise.all(Array.from({ length: count }, () => Session.open(settings, log)));
     const writers = new Writers(sessions, toBytes(prefix), host);
     const { kvs } = await writers.first.call(methods.range, { ...writers.#range, limit: 1 }).catch(exitWith());
@@ -66,19 +70,19 @@ export class Writers implements AsyncDisposable {
     this.latencies.push((this.#host.now() - startedMs) / 1000);
   }
 
-  /** Deletes what was written, and where the flags say so its traces in the history and on the disk. */
-  async cleanUp(flags: Flags): Promise<void> {
+  /** Deletes what was written, and where the options say so its traces in the history and on the disk. */
+  async cleanUp({ compacts, defragments }: Cleanup): Promise<void> {
     const { stdout } = this.#host;
     const deleted = await this.first.call(methods.deleteRange, this.#range, CLEANUP).catch((error: CallError) => {
       stdout.write(`FAIL: Cleanup failed during key deletion: ERROR(${error.message})\n`);
     });
-    if (flags.isOn('auto-compact') && deleted !== undefined) {
+    if (compacts && deleted !== undefined) {
       const revision = deleted.header?.revision ?? 0;
       stdout.write(`Compacting with revision ${revision}\n`);
       await this.first.call(methods.compact, { revision, physical: true }, CLEANUP).catch(exitWith());
       stdout.write(`Compacted with revision ${revision}\n`);
     }
-    if (!flags.isOn('auto-defrag')) return;
+    if (!defragments) return;
     for (const endpoint of this.first.settings.endpoints) {
       stdout.write(`Defragmenting ${quote(endpoint)}\n`);
       const { defragment } = rpc.MaintenanceDefinition.methods;
