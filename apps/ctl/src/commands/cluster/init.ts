@@ -1,23 +1,11 @@
-import { randomBytes } from 'node:crypto';
-import { join } from 'node:path';
 import { shellWord } from '@kontiki/diagnosis/shell';
+import { createCluster } from '../../administration/create-cluster.js';
 import { CONNECTION_FLAGS, lifetimeOf, refuseFlags } from '../../administration/flag-values.js';
 import { nextAuthority } from '../../administration/open-authority.js';
-import { pemOf } from '../../certificates/chain.js';
-import { ClusterFolder, checkNewName, trustedPart } from '../../cluster-folder/cluster-folder.js';
-import {
-  type Bootstrap,
-  clientFiles,
-  configuration,
-  memberFiles,
-  startCommand,
-} from '../../cluster-folder/folder-files.js';
-import { applicationLifetimeMs, recordLifetimes } from '../../cluster-folder/lifetimes.js';
-import { ADMIN, BACKUP, BACKUP_KEY_FILE, DEPLOY_FILE, SETTINGS_FILE } from '../../cluster-folder/names.js';
-import { parseSettings } from '../../cluster-folder/settings-text.js';
-import { configure } from '../../cluster-folder/shared-settings.js';
+import { checkNewName } from '../../cluster-folder/cluster-folder.js';
+import { startCommand } from '../../cluster-folder/folder-files.js';
+import { ADMIN, BACKUP_KEY_FILE, DEPLOY_FILE, SETTINGS_FILE } from '../../cluster-folder/names.js';
 import type { Run } from '../../command-line/command.js';
-import type { Files } from '../../files/durable-files.js';
 import { checkMembers, parseMember } from '../../formats/member-address.js';
 import { initialFiles } from './init-backup.js';
 
@@ -28,40 +16,17 @@ export const init: Run = async (invocation) => {
   const members = args.map(parseMember);
   for (const { name } of members) checkNewName(name);
   checkMembers(members);
-  const validMs = lifetimeOf(flags);
+  // An invalid value is reported before any file is read.
+  lifetimeOf(flags);
   const files = await initialFiles(flags);
   const isForDeploy = DEPLOY_FILE in files;
-  if (isForDeploy && members.some(({ name }) => name.toLowerCase() === BACKUP)) {
-    throw new Error(`the name ${BACKUP} is that of the backup service: choose another`);
-  }
   const isLongLived = !flags.isSet('valid-for') && !flags.isSet('ca-cert');
-  const folder = await ClusterFolder.create(flags.text('dir'), members, files, async (planned) => {
-    const authority = await nextAuthority(invocation);
-    const { chain, keyText } = authority;
-    const bootstrap: Bootstrap = { members, state: 'new', token: `cluster-${randomBytes(8).toString('hex')}` };
-    if (isLongLived) await planned.update({ longLived: [1] });
-    const options = {
-      authority,
-      trusted: trustedPart(chain, 'member'),
-      validMs: lifetimeOf(flags, applicationLifetimeMs(planned)),
-    };
-    await recordLifetimes(planned, authority, [
-      ...members.map(({ name }) => [name, options.validMs] as const),
-      [ADMIN, validMs],
-    ]);
-    const shared = parseSettings(files[SETTINGS_FILE]!);
-    const folders = new Map<string, Files>([[join('ca', '1'), { 'ca.crt': pemOf(chain), 'ca.key': keyText }]]);
-    for (const member of members) {
-      const config = configure(configuration(member, bootstrap), member.name, { shared });
-      folders.set(member.name, await memberFiles(member, { ...options, config }));
-    }
-    if (isForDeploy) {
-      const backup = await authority.issue({ CN: BACKUP }, { hosts: [], usages: ['client'] }, options.validMs);
-      await recordLifetimes(planned, authority, [[BACKUP, options.validMs]]);
-      folders.set(BACKUP, clientFiles(backup, chain, planned.environment(BACKUP)));
-    }
-    const root = await authority.issue({ CN: 'root' }, { hosts: [], usages: ['client'] }, validMs);
-    return folders.set(ADMIN, clientFiles(root, chain, planned.environment(ADMIN)));
+  const folder = await createCluster(flags.text('dir'), {
+    members,
+    files,
+    isLongLived,
+    lifetimeMs: (defaultMs) => lifetimeOf(flags, defaultMs),
+    createAuthority: () => nextAuthority(invocation),
   });
   if (members.length % 2 === 0) {
     host.stderr.write(`Warning: ${members.length} members survive no more failures than ${members.length - 1}\n`);
