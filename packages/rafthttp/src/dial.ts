@@ -53,7 +53,7 @@ class PeerAgent extends HttpAgent {
   ): Socket | undefined {
     if (options.secure !== true) return connectPlain(options as NetConnectOpts);
     if (this.#tls === undefined) {
-      done?.(new Error(NO_TLS), undefined as never);
+      done?.(new MissingTlsError(), undefined as never);
       return undefined;
     }
     const { host, port, path, timeout, localAddress } = options;
@@ -70,7 +70,12 @@ class PeerAgent extends HttpAgent {
   }
 }
 
-const NO_TLS = 'the peer URL requires TLS: set --peer-cert-file and --peer-key-file, or --peer-trusted-ca-file';
+/** A peer's URL is an https URL, but this member has no TLS files for peers. */
+export class MissingTlsError extends Error {
+  constructor() {
+    super('the peer URL requires TLS: set --peer-cert-file and --peer-key-file, or --peer-trusted-ca-file');
+  }
+}
 
 function connectPlain(options: NetConnectOpts): Socket {
   return enableKeepAlive(connect({ ...options, lookup: systemResolver.lookup }));
@@ -98,7 +103,7 @@ export function createDialer(secure?: SecureDialer, localAddress?: string): Dial
       const onread = { buffer: Buffer.allocUnsafeSlow(READ_BUFFER_BYTES), callback: onRead };
       const address = url.kind === 'unix' ? { path: url.path } : { host: url.host, port: url.port, ...local };
       if (!isSecure(url)) return connectPlain({ ...address, onread });
-      if (tls === undefined) throw new Error(NO_TLS);
+      if (tls === undefined) throw new MissingTlsError();
       return tls.connect({ ...address, ...secureOptions(url.kind === 'unix' ? 'localhost' : url.host), onread });
     },
     requireName(servername) {

@@ -1,10 +1,10 @@
 import { hexId } from '@kontiki/cluster';
 import type { EndpointUrl } from '@kontiki/daemon/flags';
-import { withReason } from '@kontiki/daemon/log';
+import { type WarningReason, withReason } from '@kontiki/daemon/log';
 import type { Message } from '@kontiki/raft';
 import { backoffMs, messageOf, type Timer } from '@kontiki/std';
 import type { PeerContext } from './context.js';
-import { hostHeader, type UrlPicker } from './dial.js';
+import { hostHeader, MissingTlsError, type UrlPicker } from './dial.js';
 import { historyMismatchOf, isOurCluster, OTHER_IDENTITY, parseRejection, requestHeaders } from './headers.js';
 import type { Traffic } from './metrics.js';
 import type { ResponseHead } from './response-parser.js';
@@ -98,8 +98,12 @@ export class StreamReader {
       this.#retry('the peer has no valid URL');
       return;
     }
-    const dialling = clock.after(limits.dialMs, () => this.#lost(request, url, 'the connection timed out'));
-    const watchdog = new Watchdog(clock, limits.readMs, () => this.#lost(request, url, 'read timeout', true));
+    const dialling = clock.after(limits.dialMs, () =>
+      this.#lost(request, url, 'the connection timed out', 'peer-dial-timeout'),
+    );
+    const watchdog = new Watchdog(clock, limits.readMs, () =>
+      this.#lost(request, url, 'read timeout', 'peer-read-timeout'),
+    );
     /** Handles the body of the response. */
     let body: ResponseBody | undefined;
     let request: StreamRequest;
@@ -146,7 +150,7 @@ export class StreamReader {
     } catch (error) {
       dialling.cancel();
       picker.failed(url);
-      this.#retry(messageOf(error));
+      this.#retry(messageOf(error), error instanceof MissingTlsError ? 'peer-url-needs-tls' : undefined);
       return;
     }
     this.#request = request;
@@ -215,18 +219,18 @@ export class StreamReader {
   }
 
   /** Ends the attempt or the stream and schedules the next attempt. Has an effect only once per request. */
-  #lost(request: StreamRequest, url: EndpointUrl, reason: string, silent = false): void {
+  #lost(request: StreamRequest, url: EndpointUrl, reason: string, kind?: WarningReason): void {
     if (this.#request !== request) return;
     this.#request = undefined;
     request.destroy();
     this.#options.picker.failed(url);
-    this.#options.onDown(reason, silent);
-    this.#retry(reason);
+    this.#options.onDown(reason, kind === 'peer-read-timeout');
+    this.#retry(reason, kind);
   }
 
-  #retry(reason: string): void {
+  #retry(reason: string, kind?: WarningReason): void {
     if (this.#stopped) return;
-    this.#warnRateLimited(reason);
+    this.#warnRateLimited(reason, kind);
     const { random, limits } = this.#context;
     this.#dialAfter(backoffMs({ firstMs: limits.retryMs, maxMs: limits.retryMaxMs }, ++this.#failures, random));
   }
@@ -244,7 +248,7 @@ export class StreamReader {
     });
   }
 
-  #warnRateLimited(reason: string): void {
+  #warnRateLimited(reason: string, kind: WarningReason = 'no-peer-stream'): void {
     const { clock, logger } = this.#context;
     const nowMs = clock.monotonic();
     if (reason === this.#lastWarning && nowMs - this.#warnedMs < WARNING_INTERVAL_MS) return;
@@ -252,7 +256,7 @@ export class StreamReader {
     this.#warnedMs = nowMs;
     logger.warn(
       'problem with the stream from a remote peer',
-      withReason('no-peer-stream', {
+      withReason(kind, {
         stream: this.#options.kind,
         'remote-peer-id': hexId(this.#options.peer),
         error: reason,

@@ -68,6 +68,11 @@ it('names the kinds of error with peers, without addresses', () => {
   expect(peerErrorsOf(warnings.list())).toEqual(['outgoing: ENOTFOUND']);
 });
 
+it('names an error of this process by its reason, whatever its text says', () => {
+  warnings.record('no stream', withReason('peer-read-timeout', { error: 'db.internal is silent' }));
+  expect(peerErrorsOf(warnings.list())).toEqual(['outgoing: read timeout']);
+});
+
 it('judges a warning by its reason, which is not reported', () => {
   warnings.record('starting', withReason('not-serving', {}));
   warnings.record('bad files', withReason('invalid-certificate-files', {}));

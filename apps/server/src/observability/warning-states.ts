@@ -11,11 +11,22 @@ const RETRY_MS = 10_000;
 const ABOUT_A_LINK: readonly (WarningReason | undefined)[] = [
   'peer-disconnected',
   'no-peer-stream',
+  'peer-dial-timeout',
+  'peer-read-timeout',
+  'peer-url-needs-tls',
   'peer-unavailable',
 ];
-/** Fixed phrases, so that they reveal no name or address. */
+/** The errors that this process finds itself, as they are reported. */
+const OWN_ERRORS: Partial<Record<WarningReason, string>> = {
+  'peer-dial-timeout': 'outgoing: the connection timed out',
+  'peer-read-timeout': 'outgoing: read timeout',
+  'peer-url-needs-tls': 'outgoing: requires TLS',
+  'peer-sent-no-tls': 'incoming: does not look like a TLS handshake',
+  'peer-sent-tls': 'incoming: this address has no TLS',
+};
+/** Fixed phrases of Node, of other members and of the verification of certificates. They reveal no name or address. */
 const PEER_ERRORS =
-  /\bE(?:CONNREFUSED|CONNRESET|NOTFOUND|AI_AGAIN|HOSTUNREACH|NETUNREACH)\b|the connection timed out|read timeout|cluster ID mismatch|requires TLS|signed by unknown authority|self.signed certificate|unable to verify|incompatible key usage|has expired or is not yet valid|certificate is not valid for|does not match any of DNSNames|no allowed (?:common name|hostname)|revoked|protocol version|handshake failure|does not look like a TLS handshake|this address has no TLS/;
+  /\bE(?:CONNREFUSED|CONNRESET|NOTFOUND|AI_AGAIN|HOSTUNREACH|NETUNREACH)\b|cluster ID mismatch|signed by unknown authority|self.signed certificate|unable to verify|incompatible key usage|has expired or is not yet valid|certificate is not valid for|does not match any of DNSNames|no allowed (?:common name|hostname)|revoked|protocol version|handshake failure/;
 
 export interface ReportedWarning extends RecentWarning {
   /** Absent unless the member knows whether the cause still exists. */
@@ -30,8 +41,8 @@ export interface MemberCondition {
   readonly trouble: readonly string[];
   /** For each listed peer, how long it has been connected; `undefined` if it is not. */
   readonly connectedMs: ReadonlyMap<string, number | undefined>;
-  /** @returns `undefined` for a message of another source than the check of peers */
-  peerHasProblem(id: string, message: string): boolean | undefined;
+  /** @returns `undefined` for a reason of another source than the check of peers */
+  peerHasProblem(id: string, reason: WarningReason | undefined): boolean | undefined;
 }
 
 /** Marks the warnings whose cause has ended, as after a rolling restart, and those whose cause is known to persist. */
@@ -60,7 +71,7 @@ export function withStates(warnings: readonly RecentWarning[], now: MemberCondit
     return fields['alarm'] !== undefined && !now.hasAlarm;
   };
   return warnings.map((warning) => {
-    const isCurrent = now.peerHasProblem(peerOf(warning), warning.message);
+    const isCurrent = now.peerHasProblem(peerOf(warning), reasonOf(warning.fields));
     // An earlier one has had another cause.
     const latest = warnings.find((each) => each.message === warning.message && peerOf(each) === peerOf(warning));
     if (isCurrent && warning === latest) return { ...warning, state: 'current' };
@@ -71,11 +82,15 @@ export function withStates(warnings: readonly RecentWarning[], now: MemberCondit
 /** The kinds of error on connections with peers. */
 export function peerErrorsOf(warnings: readonly ReportedWarning[]): readonly string[] {
   const errors = warnings.flatMap(({ fields, state }) => {
+    const reason = reasonOf(fields);
+    if (reason === undefined || state === 'ended') return [];
+    const own = OWN_ERRORS[reason];
+    if (own !== undefined) return own;
     const [phrase] = PEER_ERRORS.exec(fields['error'] ?? '') ?? [];
-    if (phrase === undefined || state === 'ended') return [];
+    if (phrase === undefined) return [];
     const text = phrase.endsWith(' for') ? `${phrase} the address` : phrase;
-    if (reasonOf(fields) === 'no-peer-stream') return `outgoing: ${text}`;
-    return reasonOf(fields) === 'peer-connection-rejected' ? `incoming: ${text}` : [];
+    if (reason === 'no-peer-stream') return `outgoing: ${text}`;
+    return reason === 'peer-connection-rejected' ? `incoming: ${text}` : [];
   });
   return [...new Set(errors)];
 }

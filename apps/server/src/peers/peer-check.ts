@@ -1,4 +1,5 @@
 import { hexId, type Member } from '@kontiki/cluster';
+import { type WarningReason, withReason } from '@kontiki/daemon/log';
 import { type Clock, type Logger, messageOf, pause, type Timer } from '@kontiki/std';
 import type { PeerClient } from './peer-client.js';
 import { PeerRequestError } from './peer-request-error.js';
@@ -16,9 +17,11 @@ const WARNING_INTERVAL_MS = 60_000;
 const TIMEOUT_MS = 5000;
 const MAX_BYTES = 4096;
 
-const NO_NEW_CONNECTION =
-  'new connections to a peer fail, and only the open ones still work: a restart can cost the quorum';
-const OTHER_KEY = 'a peer has another JWT signing key or token type: clients fail with "invalid auth token"';
+const MESSAGES = {
+  'no-new-peer-connection':
+    'new connections to a peer fail, and only the open ones still work: a restart can cost the quorum',
+  'other-token-key': 'a peer has another JWT signing key or token type: clients fail with "invalid auth token"',
+} as const satisfies Partial<Record<WarningReason, string>>;
 
 export interface PeerCheckOptions {
   /** The other members to which raft's streams are open. */
@@ -31,7 +34,7 @@ export interface PeerCheckOptions {
 }
 
 interface Problem {
-  readonly message: string;
+  readonly reason: keyof typeof MESSAGES;
   readonly error?: string;
   readonly remedy: string;
 }
@@ -70,8 +73,8 @@ export class PeerCheck {
   }
 
   /** Whether the latest round has confirmed a warning; `undefined` if it is not one of this check. */
-  hasProblem(id: string, message: string): boolean | undefined {
-    return [NO_NEW_CONNECTION, OTHER_KEY].includes(message) ? this.#problems.get(id)?.message === message : undefined;
+  hasProblem(id: string, reason: WarningReason | undefined): boolean | undefined {
+    return reason !== undefined && reason in MESSAGES ? this.#problems.get(id)?.reason === reason : undefined;
   }
 
   async #checkAll(): Promise<void> {
@@ -79,7 +82,7 @@ export class PeerCheck {
     const results = await Promise.all(
       connectedPeers().map(async ({ id, peerUrls }) => {
         const problem = await this.#check(peerUrls);
-        if (problem?.message !== NO_NEW_CONNECTION) return { id, problem };
+        if (problem?.reason !== 'no-new-peer-connection') return { id, problem };
         await pause(clock, CONFIRM_MS);
         return { id, problem: await this.#check(peerUrls) };
       }),
@@ -89,12 +92,12 @@ export class PeerCheck {
     this.#problems = new Map();
     for (const { id, problem } of results) {
       if (problem === undefined || !connectedPeers().some((peer) => peer.id === id)) continue;
-      const { message, ...fields } = problem;
+      const { reason, ...fields } = problem;
       const last = earlier.get(hexId(id));
       const isLogged =
-        last?.message === message && last.error === problem.error && nowMs - last.warnedMs < WARNING_INTERVAL_MS;
+        last?.reason === reason && last.error === problem.error && nowMs - last.warnedMs < WARNING_INTERVAL_MS;
       this.#problems.set(hexId(id), isLogged ? last : { ...problem, warnedMs: nowMs });
-      if (!isLogged) logger.warn(message, { 'remote-peer-id': hexId(id), ...fields });
+      if (!isLogged) logger.warn(MESSAGES[reason], withReason(reason, { 'remote-peer-id': hexId(id), ...fields }));
     }
   }
 
@@ -109,7 +112,7 @@ export class PeerCheck {
         const other = await remote.text([url], TOKEN_KEY_PATH, request);
         if (other === undefined || other === tokenKeyId || !isAuthEnabled()) return undefined;
         return {
-          message: OTHER_KEY,
+          reason: 'other-token-key',
           remedy: 'give all members the same auth-token setting and key, and restart those that you change',
         };
       } catch (error) {
@@ -120,7 +123,7 @@ export class PeerCheck {
       }
     }
     return {
-      message: NO_NEW_CONNECTION,
+      reason: 'no-new-peer-connection',
       error: errors.join('; '),
       remedy:
         'before any restart, correct the peer certificates, the trusted CAs or the network. A peer that rejects a certificate logs the reason',

@@ -69,7 +69,7 @@ export function openSelfReport(
         hasInvalidCertificateFiles: [tls.client, tls.peer].some((side) => side?.hasInvalidFiles),
         trouble: member.trouble.kinds,
         connectedMs: new Map(peers().map(({ id }) => [hexId(id), peerNetwork.connectedMs(id)])),
-        peerHasProblem: (id, message) => check.hasProblem(id, message),
+        peerHasProblem: (id, reason) => check.hasProblem(id, reason),
       }),
     isRootPassword: (name, password, { peer, signal }) =>
       member.users

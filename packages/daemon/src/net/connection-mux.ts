@@ -4,7 +4,7 @@ import { enableKeepAlive } from '@kontiki/std/node';
 import { addressPrefix } from '../address/address-prefix.js';
 import { remoteAddressOf } from '../address/remote-address.js';
 import { type EndpointUrl, isSecure } from '../flags/urls.js';
-import { withReason } from '../log/warning-reason.js';
+import { type WarningReason, withReason } from '../log/warning-reason.js';
 import { HandshakeScheduler } from '../tls/handshake-scheduler.js';
 import type { HandshakeHandler, TlsHandshaker } from '../tls/handshaker.js';
 import { type BindOptions, bindTo, boundUrl } from './bind.js';
@@ -225,13 +225,13 @@ export class ConnectionMux {
   }
 
   #startTlsHandshake(socket: Socket, protocol: Protocol): void {
-    const refused = (error: string, serverName = ''): void => {
+    const refused = (error: string, serverName = '', reason?: WarningReason): void => {
       if (this.#closing) return;
       const fields = { 'remote-addr': remoteAddressOf(socket), 'server-name': serverName, error };
-      this.#warnOfRejection(fields);
+      this.#warnOfRejection(fields, reason);
     };
     if (protocol !== 'tls') {
-      refused('tls: first record does not look like a TLS handshake');
+      refused('tls: first record does not look like a TLS handshake', '', 'peer-sent-no-tls');
       socket.destroy();
       return;
     }
@@ -264,7 +264,7 @@ export class ConnectionMux {
           'remote-addr': remoteAddressOf(socket),
           error: 'got a TLS handshake, but this address has no TLS',
         };
-        this.#warnOfRejection(fields);
+        this.#warnOfRejection(fields, 'peer-sent-tls');
       }
       socket.destroy();
       return;
@@ -291,8 +291,11 @@ export class ConnectionMux {
     if (this.#sockets.size === 0) this.#onEmpty?.();
   }
 
-  #warnOfRejection(fields: Readonly<Record<string, unknown>>): void {
-    const reason = this.#side === 'peer' ? 'peer-connection-rejected' : undefined;
+  #warnOfRejection(
+    fields: Readonly<Record<string, unknown>>,
+    forPeer: WarningReason = 'peer-connection-rejected',
+  ): void {
+    const reason = this.#side === 'peer' ? forPeer : undefined;
     this.#warnRateLimited(
       `rejected connection on ${this.#side} endpoint`,
       withReason(reason, fields),
