@@ -204,8 +204,6 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       'snapshot/',
       'doctor/',
       'deploy/',
-      'commands/cert/',
-      'commands/cluster/',
       'backup/hashes.ts',
       'backup/write/metrics.ts',
       'backup/storage/age-program.ts',
