@@ -49,6 +49,8 @@ export interface State {
   readonly requestedLifetimes?: Readonly<Record<string, Readonly<Record<string, number | 'ca'>>>>;
   /** Present if the last deployment reached the members only through SSH. An empty user is that of the SSH configuration. */
   readonly ssh?: { readonly user: string } | undefined;
+  /** The first revision of the last `cluster restore`. The next one begins above it. */
+  readonly restoredRevision?: number;
 }
 
 /** A member or client that has a folder. */

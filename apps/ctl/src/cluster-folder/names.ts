@@ -12,6 +12,8 @@ export const BACKUP = 'backup';
 export const DEPLOY_FILE = 'deploy.yml';
 /** The ids of the deployments that the folder knows, one in each line. */
 export const DEPLOYMENTS_FILE = 'deployments.txt';
+/** The progress of an unfinished `cluster restore`. */
+export const RESTORE_FILE = 'restore.json';
 /** The backup's secret key, until the operator has moved it to a safe place. */
 export const BACKUP_KEY_FILE = 'backup.key';
 export const VARIABLES_FILE = 's3.env';

@@ -70,6 +70,11 @@ export class Flags {
     return undefined;
   }
 
+  /** Sets a flag that the user has left out. */
+  setDefault(name: string, text: string): void {
+    if (!this.isSet(name)) this.set(this.find(name)!, text);
+  }
+
   isSet(name: string): boolean {
     return this.#values.has(name);
   }

@@ -61,6 +61,11 @@ export async function renameFile(from: string, to: string): Promise<void> {
   await syncFolder(dirname(to));
 }
 
+export async function removeFile(path: string): Promise<void> {
+  await rm(path, { force: true });
+  await syncFolder(dirname(path));
+}
+
 /** Whether a killed command has left this entry behind. */
 export function isUnfinished(name: string): boolean {
   return /^\..*\.unfinished-\w+$/.test(name);
@@ -76,7 +81,8 @@ export async function removeUnfinished(folder: string, depth = 2): Promise<void>
   }
 }
 
-function unfinishedName(path: string): string {
+/** The start of a name for a temporary version of `path`. */
+export function unfinishedName(path: string): string {
   return join(dirname(path), `.${basename(path)}.unfinished-`);
 }
 

@@ -33,7 +33,9 @@ export interface World {
   readonly numbers: readonly number[];
   readonly folder: ByName<Files>;
   readonly machines: ByName<Machine>;
-  cluster: (Mutable<ClusterFacts> & { members: Mutable<ClusterFacts['members'][number]>[] }) | undefined;
+  cluster:
+    | (Mutable<Omit<ClusterFacts, 'members'>> & { members: Mutable<ClusterFacts['members'][number]>[] })
+    | undefined;
   backupMachine: string;
   readonly stored: Files;
   readonly renewed: Files;
@@ -62,6 +64,7 @@ export function world(size = 3): World {
   ]) as World['folder'];
   const machineOf = (name: string, i: number): Machine => ({
     ...{ state: 'active', invocation: 'p1', isReady: name !== 'backup', missing: [], dataDirectories: [], device: '1' },
+    isEnabled: true,
     files: { ...folder[name] },
     record: { deployment: 'd1', stage: 'founded', files: { ...folder[name] } },
     configFile: `${name}/config.yml`,
@@ -87,10 +90,12 @@ function byPath<T>(name: string, files: Files, convert: (text: string) => T): Ma
   return new Map(Object.entries(files).map(([file, text]) => [pathOf(file), convert(text)]));
 }
 
-export function plan(w: World, options: Partial<DeployOptions> = {}) {
+/** The inputs of a plan. */
+export function inputsOf(w: World) {
   const services = Object.entries(w.folder).map(
     ([name, files]): Service => ({
       ...{ name, directory: directoryOf(name), source: `cluster/${name}`, dataDirectory: '/data' },
+      walDirectory: '/data/member/wal',
       role: name === 'backup' ? 'backup' : 'member',
       machine: name === 'backup' ? w.backupMachine : `10.0.0.${name.slice(1)}`,
       files: byPath(name, files, (text) => Buffer.from(text)),
@@ -110,11 +115,16 @@ export function plan(w: World, options: Partial<DeployOptions> = {}) {
   ]);
   const members = w.numbers.map((i) => ({ name: `m${i}`, peerUrl: peerUrl(i), clientUrl: '' }));
   const ready = new Set(reached.filter(([, { isReady }]) => isReady).map(([name]) => name));
-  const result = planDeployment(
-    { members, services, backupUser: 'backup', authorities: ca, deployments: ['d1'], command: String },
-    { facts: new Map(facts), ready, cluster: w.cluster },
-    { start: [], allowsDowntime: false, allowsDowngrade: false, overwrites: false, ...options },
-  );
+  return {
+    wanted: { members, services, backupUser: 'backup', authorities: ca, deployments: ['d1'], command: String },
+    found: { facts: new Map(facts), ready, cluster: w.cluster },
+  };
+}
+
+export function plan(w: World, options: Partial<DeployOptions> = {}) {
+  const { wanted, found } = inputsOf(w);
+  const defaults = { start: [], allowsDowntime: false, allowsDowngrade: false, overwrites: false };
+  const result = planDeployment(wanted, found, { ...defaults, ...options });
   const lines = result.steps.map((step) => describeStep(step).replace(/ on [\d.]+/, ''));
   return { ...result, lines, refusal: result.refusals.join('\n') };
 }

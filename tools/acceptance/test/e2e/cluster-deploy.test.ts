@@ -5,17 +5,18 @@ import { DeployedMachines, MACHINES } from './deployed-machines.js';
 
 const DIR = `"ann's cluster"`;
 const DEPLOY = `kontikictl cluster deploy --dir ${DIR}`;
+const RESTORE = `kontikictl cluster restore --dir ${DIR}`;
 const DESTINATION = `/srv-of-ann/it's "the" $backup`;
 
-/** Kills each run when it has finished one step, until a run ends by itself. A snapshot is taken again by each run. */
+/** Kills each run when it has finished one step, until a run ends by itself. Each run repeats a snapshot or a comparison. */
 const INTERRUPTED = `interrupted() {
-  for run in $(seq 40); do
+  for run in $(seq \${runs:-40}); do
     rm -f progress; mkfifo progress
     "$@" > progress 2>&1 &
     local pid=$! finished=-1 line
     while IFS= read -r line; do
       echo "$line"
-      [[ $line = \\[* && $line != *snapshot* ]] && ((++finished > 0)) && kill -KILL $pid && break
+      [[ $line = \\[* && $line != *snapshot* && $line != *compare* ]] && ((++finished > 0)) && kill -KILL $pid && break
     done < progress
     wait $pid; local code=$?
     [ $code = 137 ] || return $code
@@ -141,6 +142,53 @@ describe.skipIf(!canCreateMachines())('cluster deploy', () => {
     expect(await rig.run(`${setQuota(4000000000)}; ${DEPLOY}`, 1)).toContain('have no quorum. Add --start m3');
     expect(configOn(1)).toContain('3000000000');
     await rig.run(`${setQuota(3000000000)}; ${DEPLOY} --start m3,backup && kontikictl endpoint health`);
+  });
+
+  it('refuses a restore without confirmation or with the wrong key, and keeps the backup running', async () => {
+    const before = rig.processes();
+    expect(await rig.run(`${RESTORE} --at latest`, 1)).toMatch(
+      /Restore point: revision [\s\S]*m3 on 10.0.0.3 is healthy[\s\S]*add --replace-data/,
+    );
+    expect(rig.processes()).toEqual(before);
+    await rig.run('kontikictl cluster init --dir keys m1=10.0.0.1 --backup-machine m1');
+    expect(await rig.run(`${RESTORE} --at latest --replace-data --identity-file keys/backup.key`, 1)).toMatch(
+      /Pausing the backup[\s\S]*keys\/backup.key/,
+    );
+    expect(rig.processes().slice(0, 3)).toEqual(before.slice(0, 3));
+    expect(await rig.run(DEPLOY)).toContain('Nothing to do');
+  });
+
+  it('restores although each run is killed after one step, and the printed way back leads to the old data', async () => {
+    await rig.run('kontikictl put greeting mistake');
+    const { kvs } = JSON.parse(await rig.run('kontikictl get load/1 --write-out json'));
+    const command = `${RESTORE} --at ${kvs[0].mod_revision} --replace-data`;
+    await rig.run(`runs=1 interrupted ${command}`, 99);
+    expect(await rig.run(DEPLOY, 1)).toMatch(/is unfinished. Finish it with .*--at \d+/);
+    expect(await rig.run(`${RESTORE} --at latest`, 1)).toContain('is unfinished');
+    expect(await rig.run(`${RESTORE} --give-up`)).toContain('have their old data');
+
+    const text = await rig.run(`interrupted ${command}`);
+    expect(text.match(/^Inspecting/gm)?.length).toBeGreaterThan(10);
+    expect(await rig.run('kontikictl get greeting --print-value-only')).toBe('hello\n');
+    expect(await rig.run(DEPLOY)).toContain('Nothing to do');
+    expect(readdirSync(rig.at("ann's cluster")).filter((name) => name.includes('restore'))).toEqual([]);
+    expect(await rig.run('grep -rl AGE-SECRET-KEY ../machines', 1)).toBe('');
+
+    await rig.run(/To return to it, run:\n((?: {2}.*\n)+)/.exec(text)![1]!.trim().replaceAll('\n', ' &&'));
+    expect(await rig.run('kontikictl get greeting --print-value-only')).toBe('mistake\n');
+    const stored = (await rig.run('kontikictl get load/ --prefix --keys-only')).split('\n');
+    expect(stored).toEqual(expect.arrayContaining(readFileSync(rig.at('written'), 'utf8').trim().split('\n')));
+  });
+
+  it('removes the leader although each run is killed after one step, and its machine takes it again', async () => {
+    const leader = /10\.0\.0\.(\d):2379, .*, true, false,/.exec(await rig.run('kontikictl endpoint status'))![1]!;
+    const text = await rig.run(`interrupted kontikictl cluster remove m${leader} --dir ${DIR}`);
+    expect(text).toMatch(/transfer the leadership[\s\S]*Its data is now in[\s\S]*Removed m/);
+    expect(readdirSync(rig.at("ann's cluster"))).not.toContain(`m${leader}`);
+    await rig.run(`kontikictl cluster add m${leader}=10.0.0.${leader} --dir ${DIR} && ${DEPLOY}`);
+    expect(
+      await rig.run(`ETCDCTL_ENDPOINTS=https://10.0.0.${leader}:2379 kontikictl get greeting --consistency s`),
+    ).toContain('mistake');
   });
 
   it('never creates the deleted user of the backup again, and takes another client', async () => {

@@ -7,16 +7,12 @@ const BECOMES_VOTER = `${FUNCTIONS}\neventually is_voter m3`;
 /** The running service performs the update. */
 const UPDATE_BACKUP = `recipient=$(grep -o 'age1[a-z0-9]*' cluster/deploy.yml)
 ssh 10.0.0.9 "set -a && . /etc/default/kontiki-backup && kontikictl backup run --to /var/lib/kontiki-backup --recipient $recipient --once"`;
-const REINSTALL_M3 = `ssh 10.0.0.3 'systemctl stop kontikid && dpkg --force-bad-path --purge kontiki && rm "$MACHINE/units"'
-ssh 10.0.0.3 rm -r /var/lib/kontiki /var/lib/kontiki-deploy /etc/default/kontikid`;
-/** Nothing may start while the reinstalled m3 has no data, or while only m2 still has its old data. */
-const PARTLY_RESTORED = `rename() { ssh 10.0.0.$1 mv -T /var/lib/kontiki/m$1.$2 /var/lib/kontiki/m$1.$3; }
-is_refused() { ! kontikictl cluster deploy --start m1,m2,m3 > refusal 2>&1 && grep 'nothing was changed' refusal; }
-for i in 1 2; do ssh 10.0.0.$i systemctl stop kontikid; done
-is_refused
-rename 1 data old; rename 1 $token data; rename 3 $token data
-is_refused
-rename 1 data $token; rename 1 old data; rename 3 data $token`;
+const REINSTALL = `ssh 10.0.0.$i 'systemctl stop kontikid && dpkg --force-bad-path --purge kontiki && rm "$MACHINE/units"'
+ssh 10.0.0.$i rm -r /var/lib/kontiki /var/lib/kontiki-deploy /etc/default/kontikid`;
+/** The same point, after the loss of all members. No revision of the first restored cluster may be used again. */
+const RESTORE_AGAIN = `for i in 1 2 3; do ${REINSTALL}; done
+mv cluster/backup.key . && kontikictl cluster restore --at 4 --identity-file backup.key --package kontiki_*.deb
+kontikictl get greeting --write-out json | grep '"revision":2000000004'`;
 const NEW_PACKAGE = `dpkg-deb --raw-extract kontiki_1_all.deb package && mv kontiki_1_all.deb earlier.deb
 sed -i 's/^Version: 1/Version: 2/' package/DEBIAN/control && echo 2 > package/var/lib/kontiki-package/version
 (cd package && md5sum var/lib/*/version > DEBIAN/md5sums) && dpkg-deb --build package kontiki_2_all.deb`;
@@ -34,9 +30,8 @@ const BEFORE: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'back-up-and-restore.md': {
     '`backup list` prints': UPDATE_BACKUP,
     'First [fetch the backup]': UPDATE_BACKUP,
-    'Stop the backup service, fetch': UPDATE_BACKUP,
-    'If machines are new or were reinstalled': REINSTALL_M3,
-    '**Continue only if all three': PARTLY_RESTORED,
+    'Name a revision, a time': UPDATE_BACKUP,
+    'If an address is new': RESTORE_AGAIN,
     '### Why revisions jump': 'test -z "$(grep -rl AGE-SECRET-KEY ../machines)"',
   },
   'expired-certificates.md': {
@@ -79,7 +74,6 @@ export function withGuideChecks(guide: string): (markdown: string, name: string)
       const setting = `echo 'promote-learners-after: 2s' >> cluster/settings.yml\n`;
       return insertBefore(markdown, 'kontikictl cluster deploy --package', setting);
     }
-    if (guide !== 'change-addresses.md') return markdown;
-    return markdown.replace(/^members=.*/m, (line) => line.replaceAll('10.0.0.', '10.0.0.2'));
+    return markdown;
   };
 }

@@ -36,3 +36,16 @@ export const TEMP_DIR: Flag = {
   type: 'string',
   usage: 'directory for temporary files, with room for a snapshot',
 };
+
+export const CHAIN: Flag = {
+  name: 'chain',
+  type: 'uint',
+  usage: 'use only the chain with this number, as shown by `backup list`',
+};
+
+export const USERS_FROM: Flag = {
+  name: 'users-from',
+  type: 'string',
+  choices: ['before', 'after'],
+  usage: 'if the users and roles at the revision are unknown, use those recorded "before" or "after" it',
+};

@@ -12,12 +12,11 @@ import { changesUsers, hidesUsers } from '../restorable.js';
 import { type Extent, Scratch } from '../storage/scratch.js';
 import { accessWarningOf } from './access-warning.js';
 import type { BackupReader } from './backup-reader.js';
+import { bumpAbove } from './bump-step.js';
 import { findPosition, NO_SURVIVOR, type Position, type Wanted } from './find-point.js';
 
 /** For a lease that had ended before its TTL could be asked for. */
 const DEFAULT_TTL_SECONDS = 60;
-/** The revision of a restored cluster is raised by a multiple of this. */
-export const BUMP_STEP = 1_000_000_000;
 const MAX_NAMED_LEASES = 5;
 
 type Rows = (readonly [Uint8Array, Uint8Array])[];
@@ -35,6 +34,8 @@ export interface RestorePoint extends AsyncDisposable {
   readonly revision: number;
   /** The number of the last poll that counts. */
   readonly poll: number;
+  /** When that poll was made. */
+  readonly timeMs: number;
   readonly full: FullSnapshot;
   readonly snapshot: Extent['file'];
   readonly changes: ChangeSource;
@@ -147,8 +148,10 @@ function checkUsers({ revision, window }: Position, last: Segment | undefined, {
  * Clients of a cluster that was restored before have seen its revisions too.
  */
 function bumpBeyond({ records }: Catalog, revision: number): number {
-  const highest = records.reduce((most, record) => Math.max(most, lastPollOf(record).revision), revision);
-  return BUMP_STEP * (1 + Math.round((highest - revision) / BUMP_STEP));
+  return bumpAbove(
+    revision,
+    records.reduce((most, record) => Math.max(most, lastPollOf(record).revision), 0),
+  );
 }
 
 async function* changesBetween(
@@ -169,7 +172,7 @@ async function leasesOf({ file }: Extent): Promise<Map<bigint, number>> {
   return new Map(rows.map(([, value]) => lease.Lease.decode(value)).map(({ ID, TTL }) => [ID, TTL]));
 }
 
-interface Replayed extends Pick<RestorePoint, 'poll' | 'leases' | 'uncertainLeases' | 'notes'> {
+interface Replayed extends Pick<RestorePoint, 'poll' | 'timeMs' | 'leases' | 'uncertainLeases' | 'notes'> {
   readonly tables?: ReadonlyMap<string, Rows>;
   /** Default: that of the snapshot. */
   readonly usersHash?: string;
@@ -187,7 +190,7 @@ async function lookBack(snapshot: Extent, { at }: FullSnapshot, revision: number
   const notes = [`Users, roles, leases and alarms are as of ${formatTime(at.timeMs)}`];
   if (attached.size > 0) notes.push(describeUncertain([...attached], leases));
   const tables = new Map([['lease', sorted([...leases].map(leaseRow))]]);
-  return { poll: at.number, tables, leases, uncertainLeases: [...attached], notes };
+  return { poll: at.number, timeMs: at.timeMs, tables, leases, uncertainLeases: [...attached], notes };
 }
 
 async function replayFormat1(
@@ -203,7 +206,7 @@ async function replayFormat1(
   const note =
     'This point is in format 1, which has users, roles, whether authentication is on, alarms and leases without keys ' +
     `only as of the full snapshot of ${formatTime(at.timeMs)}: check them before clients connect`;
-  return { poll: revision, leases, uncertainLeases: [], notes: [note] };
+  return { poll: revision, timeMs: at.timeMs, leases, uncertainLeases: [], notes: [note] };
 }
 
 /** What is outside of the history of keys: as of the last poll up to the position, and the leases of keys since. */
@@ -277,7 +280,15 @@ async function replayPolls(
   // The rows of the snapshot also have the time that was left.
   if (before !== full.at || attached.size > 0) tables.set('lease', sorted([...leases].map(leaseRow)));
   const { usersHash } = usersFrom === 'after' && after !== undefined ? after.poll : before;
-  return { poll: before.number, tables, usersHash, leases, uncertainLeases: [...uncertain], notes };
+  return {
+    poll: before.number,
+    timeMs: before.timeMs,
+    tables,
+    usersHash,
+    leases,
+    uncertainLeases: [...uncertain],
+    notes,
+  };
 }
 
 function applyLeases(leases: Map<bigint, number>, { users, leases: found }: PollEntry): void {

@@ -1,5 +1,6 @@
 import { BackupError } from '../errors.js';
-import { BUMP_STEP, type RestorePoint } from './restore-point.js';
+import { BUMP_STEP } from './bump-step.js';
+import type { RestorePoint } from './restore-point.js';
 
 /**
  * What a restore adds to the revision if no flag says so. The backup may go on between the restores of two members, and see the cluster

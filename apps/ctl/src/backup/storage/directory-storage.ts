@@ -7,7 +7,7 @@ import { type Chunks, type ListOptions, REQUEST_PREFIX, type Storage, type Store
 const PAGE_FILES = 1000;
 const TEMPORARY_SUFFIX = '.tmp';
 /** What is in the directory and is no file of the storage. */
-const HIDDEN = /^(?:LOCK\..*|lost\+found|.*\.tmp)$/;
+export const HIDDEN: RegExp = /^(?:LOCK\..*|lost\+found|.*\.tmp)$/;
 
 /** Files in a directory. Each is written under another name, synced and renamed. A writer of the backup takes the lock first. */
 export class DirectoryStorage implements Storage {

@@ -1,4 +1,4 @@
-import { IDENTITY_FILE, RECIPIENT, s3Flags, TEMP_DIR } from '../../backup/locations/flags.js';
+import { CHAIN, IDENTITY_FILE, RECIPIENT, s3Flags, TEMP_DIR, USERS_FROM } from '../../backup/locations/flags.js';
 import type { Command } from '../../command-line/command.js';
 import type { Flag } from '../../command-line/flag.js';
 import { GROUPS } from '../groups.js';
@@ -10,11 +10,6 @@ const FROM: readonly Flag[] = [
   ...s3Flags,
   TEMP_DIR,
 ];
-const CHAIN: Flag = {
-  name: 'chain',
-  type: 'uint',
-  usage: 'use only the chain with this number, as shown by `backup list`',
-};
 /** For `prune`, and for `run`, which then prunes by itself. */
 const KEEP: readonly Flag[] = [
   { name: 'keep', type: 'string', usage: 'keep every restore point for this period, such as 7d or 12h' },
@@ -166,12 +161,7 @@ differences. Repeat it with the printed flags to write them. Keys that have chan
           isRequired: true,
           usage: `${POINT}, time ago (10m, 2d), latest, or a point that a restore has printed`,
         },
-        {
-          name: 'users-from',
-          type: 'string',
-          choices: ['before', 'after'],
-          usage: 'if the users and roles at the revision are unknown, use those recorded "before" or "after" it',
-        },
+        USERS_FROM,
         ...newMemberFlags,
         {
           name: 'bump-revision',

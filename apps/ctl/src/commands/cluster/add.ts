@@ -2,6 +2,7 @@ import { addMember } from '../../administration/add-member.js';
 import { openFolder } from '../../administration/administrator.js';
 import { startCommand } from '../../cluster-folder/folder-files.js';
 import type { Run } from '../../command-line/command.js';
+import { checkNoRestore } from '../../deploy/folder/restore-record.js';
 import { parseMember } from '../../formats/member-address.js';
 import { contextOf } from '../folder-context.js';
 
@@ -10,6 +11,7 @@ export const add: Run = async (invocation) => {
   const member = parseMember(args[0]!);
   const { name } = member;
   await using folder = await openFolder(invocation);
+  await checkNoRestore(folder);
   const { id, isDeployed, notes } = await addMember(contextOf(invocation, folder), member);
   const start = isDeployed
     ? `To start it, run this with the package that the others have: ${folder.command('cluster deploy --package FILE')}`

@@ -1,3 +1,4 @@
+import { CHAIN, IDENTITY_FILE, s3Flags, TEMP_DIR, USERS_FROM } from '../../backup/locations/flags.js';
 import type { Command } from '../../command-line/command.js';
 import type { Flag } from '../../command-line/flag.js';
 import { accepts, CA_KEY, DIR, existingCa, explained, SSH, SSH_USER, VALID_FOR } from '../folder-commands.js';
@@ -55,6 +56,66 @@ const DEPLOY_EXAMPLES = `  # Set up or upgrade the cluster
   # Without a quorum: copy renewed certificates
   kontikictl cluster deploy --files-only m1 m2 m3`;
 
+const PACKAGE: Flag = {
+  name: 'package',
+  type: 'string',
+  usage: 'Debian package to install (default: use the installed programs)',
+};
+const DRY_RUN: Flag = { name: 'dry-run', type: 'bool', usage: 'print the plan, and change nothing' };
+const ALLOW_DOWNGRADE: Flag = {
+  name: 'allow-downgrade',
+  type: 'bool',
+  usage: 'install a package that is older than the installed one',
+};
+const OVERWRITE: Flag = {
+  name: 'overwrite',
+  type: 'bool',
+  usage: 'replace files that were not deployed from this folder',
+};
+const WAIT: Flag = {
+  name: 'wait',
+  type: 'duration',
+  initial: 300_000,
+  usage: 'time that a member or the backup gets to start',
+};
+const REMOVE = `
+Removes the member from the cluster, and moves its subfolder out of the cluster folder. If its machine answers over SSH,
+it also stops the member there, and renames its data aside. A dead machine is no obstacle.
+
+It refuses if the remaining healthy members would have no quorum. If it is interrupted, run it again.
+`;
+const RESTORE = `
+Replaces the data of all members with a point of the folder's backup, or with a snapshot. All writes after that point
+are discarded. The data is restored and verified on this machine, before any member is stopped.
+
+It deletes nothing: old data is renamed aside, and the command prints how to return to it. If it is interrupted, run it
+again with the same flags. The exit code is 0 if all members serve the restored data.
+`;
+const RESTORE_EXAMPLES = `  # Return to the state of 15 minutes ago
+  kontikictl cluster restore --at 15m --replace-data
+
+  # After the loss of all machines, which have been reinstalled
+  kontikictl cluster restore --at latest --identity-file backup.key --package kontiki.deb`;
+const RESTORE_FLAGS: readonly Flag[] = [
+  { name: 'at', type: 'string', usage: 'revision, time (2026-12-20T17:30:00Z), time ago (10m, 2d), or latest' },
+  {
+    name: 'from',
+    type: 'string',
+    usage: 'directory on this machine, or s3://bucket/prefix (default: the backup of deploy.yml)',
+  },
+  { name: 'snapshot', type: 'string', usage: 'restore this snapshot file instead of a backup' },
+  { name: 'skip-hash-check', type: 'bool', usage: "accept a snapshot without a checksum, such as a member's database" },
+  { ...IDENTITY_FILE, usage: 'age secret key file (default: backup.key in the folder)' },
+  { name: 'replace-data', type: 'bool', usage: 'restore although members have data' },
+  { name: 'without', type: 'strings', usage: 'members to drop from the cluster, because their machines are gone' },
+  { name: 'allow-no-auth', type: 'bool', usage: 'restore data in which authentication is disabled' },
+  { name: 'give-up', type: 'bool', usage: 'abandon an unfinished restore, and print what the members have' },
+  CHAIN,
+  USERS_FROM,
+  ...s3Flags,
+  { ...TEMP_DIR, usage: 'directory for the decrypted data, with room for two snapshots (default: the folder)' },
+];
+
 export const clusterCommand: Command = {
   use: 'cluster <subcommand>',
   summary: 'Sets up a cluster with TLS and authentication',
@@ -90,6 +151,14 @@ export const clusterCommand: Command = {
       load: async () => explained((await import('./add.js')).add),
     },
     {
+      use: 'remove <name>',
+      summary: 'Takes a member out of the cluster and the folder',
+      description: REMOVE,
+      flags: [DIR, DRY_RUN, SSH_USER],
+      check: accepts(1),
+      load: async () => explained((await import('./remove.js')).remove),
+    },
+    {
       use: 'configure',
       summary: "Writes the folder's settings.yml into each config.yml, and keeps the lines that you have added there",
       flags: [DIR],
@@ -110,17 +179,25 @@ export const clusterCommand: Command = {
       examples: DEPLOY_EXAMPLES,
       flags: [
         DIR,
-        { name: 'package', type: 'string', usage: 'Debian package to install (default: use the installed programs)' },
-        { name: 'dry-run', type: 'bool', usage: 'print the plan, and change nothing' },
+        PACKAGE,
+        DRY_RUN,
         SSH_USER,
         { name: 'start', type: 'strings', usage: 'stopped members to start, or `backup`' },
         { name: 'files-only', type: 'bool', usage: 'only install and copy for the named members; needs no quorum' },
         { name: 'allow-downtime', type: 'bool', usage: 'restart members even if the others then have no quorum' },
-        { name: 'allow-downgrade', type: 'bool', usage: 'install a package that is older than the installed one' },
-        { name: 'overwrite', type: 'bool', usage: 'replace files that were not deployed from this folder' },
-        { name: 'wait', type: 'duration', initial: 300_000, usage: 'time that a member or the backup gets to start' },
+        ALLOW_DOWNGRADE,
+        OVERWRITE,
+        WAIT,
       ],
       load: async () => explained((await import('./deploy.js')).deploy),
+    },
+    {
+      use: 'restore --at <revision|time> [options]',
+      summary: 'Restores all members from the backup or a snapshot, over SSH',
+      description: RESTORE,
+      examples: RESTORE_EXAMPLES,
+      flags: [DIR, ...RESTORE_FLAGS, PACKAGE, ALLOW_DOWNGRADE, OVERWRITE, DRY_RUN, SSH_USER, WAIT],
+      load: async () => explained((await import('./restore.js')).restore),
     },
   ],
 };

@@ -3,6 +3,7 @@ import { refuseFlags } from '../../administration/flag-values.js';
 import { checkAdminExpiry } from '../../cluster-folder/admin-expiry.js';
 import { ClusterFolder } from '../../cluster-folder/cluster-folder.js';
 import type { Invocation, Run } from '../../command-line/command.js';
+import { checkNoRestore } from '../../deploy/folder/restore-record.js';
 import { readPackage, readWanted } from '../../deploy/folder/wanted.js';
 import type { DeployOptions } from '../../deploy/plan/model.js';
 import type { Plan } from '../../deploy/plan/steps.js';
@@ -15,6 +16,7 @@ export const deploy: Run = async (invocation) => {
   const options = optionsOf(invocation);
   const path = folderPathOf(invocation);
   await using folder = await (flags.isOn('dry-run') ? ClusterFolder.open(path) : ClusterFolder.openToChange(path));
+  await checkNoRestore(folder);
   if (options.filesOnly === undefined) await checkAdminExpiry(folder);
   const wanted = await readWanted(folder);
   if (wanted.backup !== undefined) checkBackupFlags(folder, wanted.backup.command);

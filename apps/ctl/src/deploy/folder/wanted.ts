@@ -38,8 +38,11 @@ export interface FolderContents extends Wanted {
   readonly notes: readonly string[];
 }
 
-/** @throws Error */
-export async function readWanted(folder: ClusterFolder): Promise<FolderContents> {
+/**
+ * @param leaving  members that the backup must not connect to
+ * @throws Error
+ */
+export async function readWanted(folder: ClusterFolder, leaving: readonly string[] = []): Promise<FolderContents> {
   const { members } = folder.state;
   const managed = members.filter(({ name }) => existsSync(folder.at(name)));
   const { texts, notes } = await configuredTexts(
@@ -82,7 +85,7 @@ export async function readWanted(folder: ClusterFolder): Promise<FolderContents>
     settings.variables === '' ? {} : await readWith(resolve(folder.path, settings.variables), parseVariables);
   const command = backupCommand(
     settings,
-    members.map(({ clientUrl }) => clientUrl),
+    members.filter(({ name }) => !leaving.includes(name)).map(({ clientUrl }) => clientUrl),
     storage,
   );
   const client = folder.holder(settings.client, 'client');
@@ -119,6 +122,11 @@ export function readPackage(path: string): Promise<Uint8Array> {
 
 export function createDeploymentId(): string {
   return `${new Date().toISOString().slice(0, 19)}Z-${randomBytes(4).toString('hex')}`;
+}
+
+/** For the names of directories that a command sets aside. */
+export function createRunId(): string {
+  return createDeploymentId().replace(/[-:]/g, '');
 }
 
 /** Makes the folder know these deployments. */

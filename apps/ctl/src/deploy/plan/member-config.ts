@@ -19,7 +19,15 @@ export function settingOf(config: string, key: string): string {
 }
 
 export function forcesNewCluster(config: string): boolean {
-  return /^(?:t|true|y|yes|on|1)$/i.test(settingOf(config, 'force-new-cluster'));
+  return isOn(config, 'force-new-cluster');
+}
+
+export function isReadReplica(config: string): boolean {
+  return isOn(config, 'read-replica');
+}
+
+function isOn(config: string, key: string): boolean {
+  return /^(?:t|true|y|yes|on|1)$/i.test(settingOf(config, key));
 }
 
 /** Whether a member without data would help to create a cluster. */

@@ -71,6 +71,8 @@ export interface UnitState {
   readonly state: 'active' | 'starting' | 'crashed' | 'stopped';
   /** Differs for each process that systemd starts. */
   readonly invocation: string;
+  /** Whether it starts when the machine boots. */
+  readonly isEnabled: boolean;
 }
 
 /** The file of `--package`, as one machine sees it. */
@@ -112,6 +114,8 @@ export interface ClusterFacts {
   readonly leader: bigint;
   readonly members: readonly {
     readonly id: bigint;
+    /** Empty until it has started. */
+    readonly name?: string;
     readonly peerUrls: readonly string[];
     readonly hasStarted: boolean;
     readonly isLearner: boolean;
@@ -149,4 +153,9 @@ export function configPathOf({ directory }: Service): string {
 /** A member's config.yml with the shared settings; empty for the backup. */
 export function configOf(service: Service): string {
   return service.files.get(configPathOf(service))?.toString() ?? '';
+}
+
+/** Whether the unit is stopped, and stays so after a reboot. */
+export function isSwitchedOff({ state, isEnabled }: UnitState): boolean {
+  return state === 'stopped' && !isEnabled;
 }

@@ -5,6 +5,7 @@ import { posix } from 'node:path';
 import { shellWord } from '@kontiki/diagnosis/shell';
 import { isSameAuthority } from '../../certificates/chain.js';
 import { DEPLOY_FILE, SETTINGS_FILE } from '../../cluster-folder/names.js';
+import { isSetAside } from './data-directories.js';
 import { certificatesIn, unknownFiles } from './files.js';
 import { differences, forcesNewCluster, identityChanges, mayBootstrap, settingOf } from './member-config.js';
 import { BACKUP_VARIABLES, configOf, configPathOf, MEMBER_HOME } from './model.js';
@@ -24,6 +25,17 @@ export function refusalsOf(situation: Situation): readonly string[] {
   return ofMachines.length > 0 || reason === undefined ? ofMachines : [reason];
 }
 
+/** Why a restore must not give this machine the member's files and data. The members may have data of several restores. */
+export function refusalToReplace(target: Target, situation: Situation): string | undefined {
+  const alone = { ...situation, cluster: undefined, members: [target] };
+  return otherCluster(target, alone) ?? refusalOfService(target, situation);
+}
+
+/** Why the machine cannot get the programs and files of the service. */
+export function refusalOfService(target: Target, situation: Situation): string | undefined {
+  return programs(target, situation) ?? outdated(target, situation);
+}
+
 const otherCluster: Rule = (
   { service, facts, config, isRunning },
   { wanted, options, cluster, members, isFounded },
@@ -35,7 +47,9 @@ const otherCluster: Rule = (
   }
   if (data === undefined) {
     // The guides set a member's old data aside under such a name.
-    const others = dataDirectories.filter((path) => !(isFounded && path.startsWith(`${service.directory}.`)));
+    const others = dataDirectories.filter(
+      (path) => !(isFounded && (path.startsWith(`${service.directory}.`) || isSetAside(path))),
+    );
     return others.length > 0 ? `has other data in ${others.join(', ')}. ${remedy}` : undefined;
   }
   const ids = new Set(members.flatMap((each) => each.facts.data?.clusterId ?? []));

@@ -100,6 +100,7 @@ function parseUnit(text: string): UnitState {
   return {
     state: isCrashed ? 'crashed' : (states[property('ActiveState')] ?? 'starting'),
     invocation: property('InvocationID'),
+    isEnabled: property('UnitFileState') === 'enabled',
   };
 }
 

@@ -7,6 +7,8 @@ import serve from './scripts/serve.sh?raw';
 import { READY, reportSlowLogin, SSH_FAILED, type SshTarget, startSsh, UnreachableError } from './ssh.js';
 import { type AskPassword, BECOME_ROOT, PASSWORD_PROMPT, SudoDialogue } from './sudo.js';
 
+/** Large files are sent in parts of this size, because each request is held in memory. */
+export const CHUNK_BYTES: number = 8 * 2 ** 20;
 const HEARTBEAT_MS = 20_000;
 const MAX_ERROR_CHARACTERS = 4096;
 
@@ -107,10 +109,13 @@ export class RemoteShell implements AsyncDisposable {
   }
 
   async #read(length: number): Promise<Buffer> {
-    while (this.#buffer.length < length) await this.#receive();
-    const bytes = this.#buffer.subarray(0, length);
-    this.#buffer = this.#buffer.subarray(length);
-    return bytes;
+    const parts: Buffer[] = [];
+    for (let left = length; left > 0; left -= parts.at(-1)!.length) {
+      if (this.#buffer.length === 0) await this.#receive();
+      parts.push(this.#buffer.subarray(0, left));
+      this.#buffer = this.#buffer.subarray(left);
+    }
+    return Buffer.concat(parts);
   }
 
   async #receive(): Promise<void> {

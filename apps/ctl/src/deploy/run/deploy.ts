@@ -7,7 +7,7 @@ import { planDeployment } from '../plan/plan.js';
 import type { Plan } from '../plan/steps.js';
 import { Deployment } from './deployment.js';
 import { connect } from './machines.js';
-import { performSteps, printSteps } from './perform.js';
+import { performSteps, printSteps, refusalError } from './perform.js';
 import { survey } from './survey.js';
 import { recordTunnel } from './tunnel.js';
 import { TunnelledCluster } from './tunnelled-cluster.js';
@@ -30,13 +30,7 @@ export async function runDeployment(invocation: Invocation, request: DeployReque
   const { facts } = found;
 
   const plan = planDeployment(wanted, found, options);
-  if (plan.refusals.length > 0) {
-    const problems =
-      found.cluster === undefined
-        ? [...cluster.problems].map(([name, problem]) => `${name} is not ready: ${problem}`)
-        : [];
-    throw new Error(['nothing was changed.', ...plan.refusals.map((each) => `${each}.`), ...problems].join('\n'));
-  }
+  if (plan.refusals.length > 0) throw refusalError(plan.refusals, found.cluster ? undefined : cluster.problems);
   for (const line of [...wanted.notes, ...plan.warnings.map((each) => `Warning: ${each}.`)])
     host.stderr.write(`${line}\n`);
   printSteps(host, plan.steps.map(describeStep));

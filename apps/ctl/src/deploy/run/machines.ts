@@ -15,7 +15,7 @@ export interface Machines<Shell = RemoteShell> extends AsyncDisposable {
 export async function connect(invocation: Invocation, services: readonly Service[]): Promise<Machines> {
   const { host } = invocation;
   const machines = [...new Set(services.map(({ machine }) => machine))];
-  host.stdout.write(`Inspecting ${machines.join(', ')}\n`);
+  if (machines.length > 0) host.stdout.write(`Inspecting ${machines.join(', ')}\n`);
   await host.stdout.flushed();
   let lastPassword = '';
   return logInToAll(invocation, machines, (target) => {

@@ -7,6 +7,12 @@ export interface Performer<Step> {
   perform(step: Step): Promise<readonly string[]>;
 }
 
+/** @param problems  why members are not ready, by their names */
+export function refusalError(refusals: readonly string[], problems: ReadonlyMap<string, string> = new Map()): Error {
+  const lines = [...problems].map(([name, problem]) => `${name} is not ready: ${problem}`);
+  return new Error(['nothing was changed.', ...refusals.map((each) => `${each}.`), ...lines].join('\n'));
+}
+
 export function printSteps({ stdout }: Host, lines: readonly string[]): void {
   if (lines.length > 0) stdout.write(`Plan:\n${lines.map((line, i) => `  ${i + 1}. ${line}\n`).join('')}`);
 }

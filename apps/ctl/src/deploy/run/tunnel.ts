@@ -8,7 +8,6 @@ import { dirname } from 'node:path';
 import { systemResolver } from '@kontiki/std/node';
 import { ClusterFolder } from '../../cluster-folder/cluster-folder.js';
 import type { Invocation } from '../../command-line/command.js';
-import type { Flags } from '../../command-line/flag.js';
 import { hostOf, portOf } from '../../formats/member-address.js';
 import { badArguments } from '../../process/exit.js';
 import { endpointUrl } from '../../session/endpoint-url.js';
@@ -27,8 +26,8 @@ export async function openTunnel(invocation: Invocation, folder: ClusterFolder):
     if (flags.isSet('ssh-user')) throw badArguments('--ssh-user belongs to --ssh');
     return undefined;
   }
-  setDefault(flags, 'ssh-user', ssh?.user ?? '');
-  for (const name of ['command-timeout', 'dial-timeout']) setDefault(flags, name, `${TUNNEL_TIMEOUT_MS}ms`);
+  flags.setDefault('ssh-user', ssh?.user ?? '');
+  for (const name of ['command-timeout', 'dial-timeout']) flags.setDefault(name, `${TUNNEL_TIMEOUT_MS}ms`);
   const hosts = [...new Set(members.map(({ clientUrl }) => hostOf(clientUrl)))];
   const machines = await logInToAll(invocation, hosts, (target) => logIn(target, (text) => host.stderr.write(text)));
   const routes: Disposable[] = [];
@@ -75,8 +74,4 @@ export async function folderOf(certFile: string, endpoints: readonly string[]): 
   const folder = await ClusterFolder.open(dirname(dirname(certFile))).catch(() => undefined);
   const urls = endpoints.map((each) => endpointUrl(each, true));
   return folder?.state.members.some(({ clientUrl }) => urls.includes(clientUrl)) ? folder : undefined;
-}
-
-function setDefault(flags: Flags, name: string, text: string): void {
-  if (!flags.isSet(name)) flags.set(flags.find(name)!, text);
 }

@@ -15,7 +15,7 @@ import type { RemoteShell } from '../remote/remote-shell.js';
 import { TUNNEL_TIMEOUT_MS } from './tunnel.js';
 
 interface Tunnel {
-  readonly route: Disposable;
+  readonly route?: Disposable;
   readonly url: string;
 }
 
@@ -35,8 +35,13 @@ export class TunnelledCluster implements Disposable {
 
   async add({ name }: Service, shell: RemoteShell): Promise<void> {
     const { clientUrl } = this.#folder.state.members.find((each) => each.name === name)!;
-    this.#tunnels.get(name)?.route[Symbol.dispose]();
+    this.#tunnels.get(name)?.route?.[Symbol.dispose]();
     this.#tunnels.set(name, { route: await openRoute(shell.target, clientUrl), url: clientUrl });
+  }
+
+  /** For a folder whose machines are not managed over SSH: asks all members at their client URLs. */
+  addDirect(): void {
+    for (const { name, clientUrl } of this.#folder.state.members) this.#tunnels.set(name, { url: clientUrl });
   }
 
   /** Whether the member has caught up with a cluster that has a quorum, and has no trouble of its own. */
@@ -70,7 +75,7 @@ export class TunnelledCluster implements Disposable {
   }
 
   [Symbol.dispose](): void {
-    for (const { route } of this.#tunnels.values()) route[Symbol.dispose]();
+    for (const { route } of this.#tunnels.values()) route?.[Symbol.dispose]();
   }
 
   async #describe(name: string): Promise<ClusterFacts> {
@@ -82,6 +87,7 @@ export class TunnelledCluster implements Disposable {
       leader,
       members: (await admin.members()).map((each) => ({
         id: each.ID,
+        name: each.name,
         peerUrls: each.peerURLs,
         hasStarted: each.clientURLs.length > 0,
         isLearner: each.isLearner,

@@ -65,6 +65,7 @@ show() {
     active=failed
   fi
   printf 'LoadState=loaded\nActiveState=%s\nInvocationID=%s\n' $active "$(cat "$state.pid" 2> /dev/null)"
+  if [ -e "$state.enabled" ]; then echo UnitFileState=enabled; else echo UnitFileState=disabled; fi
 }
 
 start() {
@@ -87,6 +88,8 @@ stop() {
 }
 
 [ "$1" != enable ] || [ -n "$(setting WantedBy)" ] || fail "$name cannot be enabled"
+[ "$1" != enable ] || touch "$state.enabled"
+[ "$1" != disable ] || rm -f "$state.enabled"
 case ${*:1:$#-1} in
   start | 'enable --now') start ;;
   'start --no-block' | 'enable --now --no-block') launch ;;

@@ -23,3 +23,18 @@ newest_snapshot_head() {
   done
   runuser -u kontiki -- head -c "$2" "$newest"
 }
+
+# list_files DIRECTORY: prints the size and the name of each file.
+list_files() {
+  [ ! -e "$1" ] || find "$1/" -mindepth 1 -maxdepth 1 -ignore_readdir_race -type f -printf '%s %f\0'
+}
+
+# read_chunk FILE OFFSET BYTES: prints "-" if there is no such file, and otherwise "+" and those bytes.
+read_chunk() {
+  if [ ! -e "$1" ]; then
+    printf -
+  else
+    printf +
+    runuser -u kontiki -- dd if="$1" iflag=skip_bytes,count_bytes bs=1M skip="$2" count="$3" status=none
+  fi
+}

@@ -12,7 +12,7 @@ hash_of() { [ ! -e "$1" ] || sha256sum < "$1"; }
 
 text_of() { [ ! -e "$1" ] || cat < "$1"; }
 
-unit_state() { systemctl show --property LoadState,ActiveState,SubState,InvocationID "$1"; }
+unit_state() { systemctl show --property LoadState,ActiveState,SubState,InvocationID,UnitFileState "$1"; }
 
 # missing PROGRAM
 missing() {

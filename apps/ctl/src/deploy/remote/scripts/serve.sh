@@ -10,7 +10,9 @@
   flock -w 5 9 || { echo "locked by process $(cat /run/kontiki-deploy.lock)"; exit; }
   echo $$ > /run/kontiki-deploy.lock
   WORK=$(mktemp -d /var/tmp/kontiki-deploy.XXXXXX) && export WORK || exit
-  trap 'rm -rf "$WORK"' EXIT
+  # A restore pauses the backup, which must run again if the restore ends early.
+  trap '[ ! -e "$WORK/paused-unit" ] || systemctl start --no-block "$(< "$WORK/paused-unit")" &> /dev/null 9>&-
+    rm -rf "$WORK"' EXIT
   trap exit HUP PIPE TERM
   echo ok
   while read -r -t 180 script input; do

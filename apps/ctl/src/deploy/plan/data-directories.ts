@@ -1,0 +1,50 @@
+/*
+ * The directories that hold a member's data, and the names under which commands keep copies beside them.
+ */
+import { posix } from 'node:path';
+import { MEMBER_HOME, type Service } from './model.js';
+
+/** Each of these follows the path of a directory, and is followed by the id of the run. */
+export const STAGED = '.restoring-';
+export const BEFORE_RESTORE = '.before-restore-';
+export const REMOVED = '.removed-';
+
+export interface DataDirectory {
+  /** Without links. */
+  readonly path: string;
+  readonly freeBytes: number;
+  /** `staged`: the restored directory is beside it. */
+  readonly properties: ReadonlySet<'no-parent' | 'broken-link' | 'staged' | 'mount-point' | 'other-owner'>;
+}
+
+export function isInside(path: string, directory: string): boolean {
+  return `${path}/`.startsWith(posix.join(directory, '/'));
+}
+
+/** The data directory, and the directory of the log if it is outside. */
+export function dataPathsOf({ dataDirectory, walDirectory }: Service): readonly string[] {
+  return isInside(walDirectory!, dataDirectory!) ? [dataDirectory!] : [dataDirectory!, walDirectory!];
+}
+
+/** Whether it is a copy that no member uses. `mv --backup=numbered` adds the last form. */
+export function isSetAside(path: string): boolean {
+  return [STAGED, BEFORE_RESTORE, REMOVED, '.~'].some((suffix) => posix.basename(path).includes(suffix));
+}
+
+/** @returns why one of the directories cannot be renamed, with the remedy */
+export function obstacleToRenaming(service: Service, directories: readonly DataDirectory[]): string | undefined {
+  for (const { path, properties } of directories) {
+    const others = [service.directory, ...directories.map((each) => each.path).filter((each) => each !== path)];
+    if (properties.has('mount-point') || others.some((other) => isInside(other, path))) {
+      const cause = properties.has('mount-point') ? 'is a mount point' : 'contains other files of the member';
+      return `${path} ${cause}, and cannot be renamed. Stop the member, move its data into a subdirectory, and name that in ${service.source}/config.yml`;
+    }
+    if (properties.has('broken-link') || (properties.has('no-parent') && posix.dirname(path) !== MEMBER_HOME)) {
+      return `the place of ${path} is missing. Mount its disk, or create that directory for the user kontiki`;
+    }
+    if (properties.has('other-owner')) {
+      return `${path} does not belong to the user kontiki. If it is the member's data, change its owner`;
+    }
+  }
+  return undefined;
+}

@@ -1,0 +1,225 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { bumpAbove } from '../../src/backup/read/bump-step.js';
+import { pemOf } from '../../src/certificates/chain.js';
+import type { DataDirectory } from '../../src/deploy/plan/data-directories.js';
+import { describeRestore, describeRestoreStep } from '../../src/deploy/plan/describe-restore.js';
+import { droppedMembers, planRestore } from '../../src/deploy/plan/restore.js';
+import type { RestoreOptions, RestoreRecord } from '../../src/deploy/plan/restore-model.js';
+import { inputsOf, otherCa, type World, world } from './world.js';
+
+const RESTORED = { clusterId: 0xabcn };
+const BLANK = {
+  state: 'stopped',
+  isReady: false,
+  isEnabled: false,
+  files: {},
+  record: undefined,
+  data: undefined,
+  configFile: '',
+} as const;
+
+interface Case {
+  readonly options?: Partial<RestoreOptions>;
+  readonly record?: Partial<RestoreRecord>;
+  readonly isResumed?: boolean;
+  readonly properties?: Record<string, string[]>;
+  readonly freeBytes?: number;
+}
+
+function restore(
+  w: World,
+  { options: given, record: recorded, isResumed = false, properties = {}, freeBytes = 2 ** 40 }: Case = {},
+) {
+  const { wanted, found: base } = inputsOf(w);
+  const flags = {
+    without: [],
+    sshUser: '',
+    replacesData: true,
+    allowsNoAuth: false,
+    allowsDowngrade: false,
+    overwrites: false,
+  };
+  const options = { ...flags, ...given };
+  const directoryOf = (name: string) =>
+    ({ path: '/data', freeBytes, properties: new Set(properties[name]) }) as DataDirectory;
+  const found = {
+    ...base,
+    directories: new Map(wanted.members.map(({ name }) => [name, [directoryOf(name)]])),
+    revisions: new Map([['m1', 40]]),
+  };
+  const record: RestoreRecord = {
+    ...{ id: 'ID', stage: 'sending', request: '', point: '', title: 'revision 30', bumpRevision: 1000, revision: 1030 },
+    ...{ clusterId: 'abc', bytes: 2 ** 30, isAuthEnabled: true, hasBackupUser: true, notes: [], wayBack: [] },
+    dropped: droppedMembers(wanted, found, options.without),
+    ...recorded,
+  };
+  const plan = planRestore({ wanted, found, options, isResumed }, record);
+  const lines = plan.steps.map((step) => describeRestoreStep(step).replace(/ on [\d.]+/, ''));
+  const [refusal, warning] = [plan.refusals.join('\n'), plan.warnings.join('\n')];
+  return { ...plan, lines, refusal, warning, overview: describeRestore(wanted, found, record) };
+}
+
+it('changes nothing on members that have data without --replace-data, and shows what they have', () => {
+  const w = world();
+  Object.assign(w.machines.m3, BLANK);
+  const { steps, refusal, overview } = restore(w, { options: { replacesData: false } });
+  expect(steps).toEqual([]);
+  expect(refusal).toMatch(/data on m1, m2,.*undo-a-change.*lose-the-quorum.*--replace-data/);
+  expect(overview.join('\n')).toMatch(
+    /revision 30[\s\S]*m1 .* is healthy, and has data of revision 40[\s\S]*m3 .* has no data/,
+  );
+});
+
+it('needs no confirmation on reinstalled machines, and gives them their files before the data', () => {
+  const w = world();
+  w.each((machine) => Object.assign(machine, BLANK));
+  w.cluster = undefined;
+  const { lines, wayBack } = restore(w, { options: { replacesData: false } });
+  expect(lines.filter((line) => line.startsWith('m1:'))).toEqual([
+    expect.stringContaining('copy config.yml'),
+    expect.stringContaining('send'),
+    expect.stringContaining('in place'),
+  ]);
+  expect(wayBack).toEqual([]);
+});
+
+it.each<[string, (w: World) => unknown, Case, string]>([
+  ['a mount point', () => {}, { properties: { m2: ['mount-point'] } }, 'is a mount point'],
+  ['a disk that is not mounted', () => {}, { properties: { m2: ['broken-link'] } }, 'Mount its disk'],
+  ["another user's directory", () => {}, { properties: { m2: ['other-owner'] } }, 'does not belong'],
+  ['a full disk', () => {}, { freeBytes: 2 ** 30 }, 'Free some space'],
+  ['data without authentication', () => {}, { record: { isAuthEnabled: false } }, '--allow-no-auth'],
+  ['a revision that a member has reached', () => {}, { record: { revision: 40 } }, 'has passed the revision'],
+  ['an unreachable member', (w) => w.unreachable.add('m3'), {}, 'add --without m3'],
+  ['no member', () => {}, { options: { without: ['m1', 'm2', 'm3'] } }, 'No voting member'],
+  [
+    'another cluster',
+    (w) => Object.assign(w.machines.m2.files, { 'ca.crt': pemOf(otherCa) }),
+    { options: { overwrites: true } },
+    'does not describe',
+  ],
+  ['an outdated folder', (w) => Object.assign(w.machines.m2.files, { 'member.key': 'new' }), {}, '--overwrite'],
+  [
+    'a member that the folder lacks',
+    (w) => w.cluster!.members.push({ id: 4n, peerUrls: ['x'], hasStarted: true, isLearner: false }),
+    {},
+    'cluster sync',
+  ],
+  [
+    'force-new-cluster',
+    (w) => Object.assign(w.folder.m1, { 'config.yml': 'force-new-cluster: true' }),
+    {},
+    'Delete force-new-cluster',
+  ],
+  [
+    'a machine without programs',
+    (w) => Object.assign(w.machines.m3, BLANK, { missing: ['the program'] }),
+    {},
+    '--package',
+  ],
+  ['data that has changed meanwhile', () => {}, { isResumed: true, record: { stage: 'exchanging' } }, '--give-up'],
+])('refuses %s', (_, change, given, remedy) => {
+  const w = world();
+  change(w);
+  expect(restore(w, given)).toMatchObject({ steps: [], refusal: expect.stringContaining(remedy) });
+});
+
+it('accepts data without authentication when told to, and says how to enable it', () => {
+  const plan = restore(world(), { record: { isAuthEnabled: false }, options: { allowsNoAuth: true } });
+  expect(plan).toMatchObject({ refusal: '', warning: expect.stringContaining('cluster enable-auth') });
+});
+
+it('drops read replicas, learners and the members of --without, and stops those that it reaches', () => {
+  const w = world(5);
+  w.unreachable.add('m3');
+  w.cluster!.members[3]!.isLearner = true;
+  w.folder.m5!['config.yml'] += 'read-replica: true\n';
+  const { lines, warning, wayBack } = restore(w, { options: { without: ['m3'] } });
+  expect(lines.filter((line) => /m[345]/.test(line))).toEqual([
+    ...['m4: stop, and disable', 'm5: stop, and disable', 'm4: rename its data aside', 'm5: rename its data aside'],
+    ...['take m3 out of the folder', 'take m4 out of the folder', 'take m5 out of the folder'],
+  ]);
+  expect(lines).toContain('start m1, m2');
+  expect(warning).toMatch(
+    /m3 is left out.*stay off.*cluster add m3=HOST.*\nm4 is left out of the cluster and the folder. To add/,
+  );
+  expect(wayBack.at(-1)).toContain('lose-the-quorum.md');
+});
+
+it.each<[string, (w: World) => unknown, Case, string]>([
+  ['its machine is unreachable', (w) => w.unreachable.add('backup'), {}, 'deploy --start backup'],
+  [
+    'its machine lacks the programs',
+    (w) => Object.assign(w.machines.backup, BLANK, { missing: ['the program'] }),
+    {},
+    '--package',
+  ],
+  ['the restored data lacks its user', () => {}, { record: { hasBackupUser: false } }, 'cert issue NAME'],
+])('restores without the backup, and warns, if %s', (_, change, given, remedy) => {
+  const w = world();
+  change(w);
+  const { lines, warning } = restore(w, given);
+  expect(lines.at(-1)).toContain('compare');
+  expect(warning).toContain(remedy);
+});
+
+it('begins above every revision that is known to have been used', () => {
+  fc.assert(
+    fc.property(
+      fc.nat(),
+      fc.maxSafeNat().map((n) => n % 2 ** 40),
+      (revision, highest) => {
+        expect(revision + bumpAbove(revision, highest)).toBeGreaterThan(Math.max(revision, highest) + 100_000_000);
+      },
+    ),
+  );
+});
+
+describe('runs that are interrupted, with reboots in between', () => {
+  it('never run old and restored members together, and exchange no data once a restored one has started', () => {
+    const interruptions = fc.array(fc.record({ steps: fc.nat(6), reboots: fc.subarray(['m1', 'm2', 'm3']) }), {
+      maxLength: 12,
+    });
+    fc.assert(
+      fc.property(interruptions, (runs) => {
+        const w = world();
+        const properties: Record<string, string[]> = {};
+        const members = [w.machines.m1, w.machines.m2, w.machines.m3];
+        const exchanges: string[] = [];
+        let stage: RestoreRecord['stage'] = 'sending';
+        let last: string[] = [];
+        for (const [i, { steps, reboots }] of [...runs, { steps: 99, reboots: [] }].entries()) {
+          const plan = restore(w, { isResumed: i > 0, record: { stage }, properties });
+          expect(plan.refusal).toBe('');
+          for (const step of plan.steps.slice(0, steps)) {
+            const name = 'service' in step ? step.service.name : '';
+            if (step.kind === 'stage') stage = step.stage;
+            if (step.kind === 'send') properties[name] = ['staged'];
+            if (step.kind === 'stop') {
+              expect(members.map((_, j) => properties[`m${j + 1}`])).not.toContain(undefined);
+              Object.assign(w.machines[name]!, { state: 'stopped', isReady: false, isEnabled: false });
+              w.cluster = undefined;
+            }
+            if (step.kind === 'exchange') {
+              expect(members.filter(({ state, isEnabled }) => state !== 'stopped' || isEnabled)).toEqual([]);
+              w.machines[name]!.data = RESTORED;
+              properties[name] = [];
+              exchanges.push(name);
+            }
+            if (step.kind === 'start') {
+              expect([stage, ...members.map(({ data }) => data)]).toEqual(['starting', RESTORED, RESTORED, RESTORED]);
+              for (const each of step.services)
+                Object.assign(w.machines[each.name]!, { state: 'active', isReady: true, isEnabled: true });
+            }
+          }
+          for (const name of reboots) w.machines[name]!.state = w.machines[name]!.isEnabled ? 'active' : 'stopped';
+          last = plan.lines;
+        }
+        expect(exchanges).toEqual(['m1', 'm2', 'm3']);
+        expect(members.map(({ state }) => state)).toEqual(['active', 'active', 'active']);
+        expect(last.slice(-2)).toEqual([expect.stringContaining('compare'), 'backup: start, and verify']);
+      }),
+    );
+  });
+});
