@@ -16,6 +16,7 @@ export { isRefusal, isServerError } from './actions/refusals.js';
 export type { ChangedKey } from './actions/review.js';
 export { type Report, resumePlan, runPlan } from './actions/run.js';
 export { rangeOf, type Selected, selectedStore } from './actions/selection.js';
+export { planUndo, readWrites, type UndoPlan, type Write, writesOf } from './actions/undo.js';
 export {
   decodeText,
   encodeText,
@@ -31,6 +32,25 @@ export type { Entry, Note } from './entries.js';
 export { type ExportChunk, type ExportOptions, exportKeys } from './export.js';
 export { type FormatOptions, formatKeys, type Pair } from './format-keys.js';
 export { EXPORT_EXTENSIONS, EXPORT_FORMATS, type ExportFormat, FILE_FORMATS, type FileFormat } from './formats.js';
+export {
+  type AuditLine,
+  type ConsoleFiles,
+  continueSearch,
+  GAPS,
+  LOGIN_METHOD,
+  type MemberSearch,
+  readAuthors,
+  startSearches,
+} from './history/audit.js';
+export {
+  type ChangedRevision,
+  CompactedError,
+  changesIn,
+  type KeyChange,
+  type Replay,
+  readHistory,
+} from './history/changes.js';
+export { type Revisions, revisionAt, timeOf, type WrittenTime } from './history/revisions.js';
 export { MAX_FILE_BYTES, MAX_KEYS, MAX_TEXT_BYTES, MAX_YAML_BYTES } from './limits.js';
 export { MESSAGES, type MessageId, messageText, TransferError } from './messages.js';
 export {

@@ -89,6 +89,11 @@ export const MESSAGES = {
   'transfer.tag': 'line {line}: the tag {name} is not known; put the value in quotes',
   'transfer.textSize': 'a file in {format} may have {max} bytes; split it, or convert it to JSON',
   'transfer.toml': 'line {line}: this is not valid TOML: {reason}; correct it, or choose the format of the file',
+  'transfer.undo.compacted': 'a compaction has removed the earlier values; restore them from a backup',
+  'transfer.undo.tooMany':
+    'more than {count} keys or {size} MiB cannot be undone at once; undo the change in the history of each subfolder',
+  'transfer.undo.unknown':
+    'a response was lost, so it is not known which changes were those of this action; undo them in the history of the folder',
   'transfer.unnamed':
     'the name of the file tells no format, and it is neither JSON nor YAML; choose the format {format}',
   'transfer.unreadable': 'the file was changed or removed after it was chosen, or cannot be read; choose it again',

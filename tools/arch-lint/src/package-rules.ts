@@ -234,6 +234,7 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       '@codemirror/lang-json': ['pages/keys/code-editor.ts'],
       '@codemirror/lang-yaml': ['pages/keys/code-editor.ts'],
       '@codemirror/language': ['pages/keys/code-editor.ts'],
+      '@codemirror/search': ['pages/keys/code-editor.ts'],
       '@codemirror/state': ['pages/keys/code-editor.ts'],
       '@codemirror/view': ['pages/keys/code-editor.ts'],
       '@lezer/highlight': ['pages/keys/code-editor.ts'],

@@ -28,7 +28,7 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
     // Builds the page, also for `npm start`, which installs no dev dependencies.
     'esbuild',
     // The editor.
-    ...['@codemirror/autocomplete', '@codemirror/commands', '@codemirror/lang-json'],
+    ...['@codemirror/autocomplete', '@codemirror/commands', '@codemirror/lang-json', '@codemirror/search'],
     ...['@codemirror/lang-yaml', '@codemirror/language', '@codemirror/state', '@codemirror/streamparser'],
     ...['@codemirror/view', '@lezer/common', '@lezer/highlight', '@lezer/json', '@lezer/lr'],
     ...['@lezer/yaml', '@marijn/find-cluster-break', 'crelt', 'style-mod', 'w3c-keyname'],

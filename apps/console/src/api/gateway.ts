@@ -31,6 +31,8 @@ const READS = /\/(authenticate|get|leases|list|range|status|timetolive|usage)$/;
 /** A member that sends other clients away still serves calls with this header or query parameter. */
 const CONSOLE_MARK = 'kontiki-console';
 
+const NO_SOCKET = 'no WebSocket could be opened; if a proxy is in front of the member, let it forward WebSockets';
+
 /** @param path  on the server of the page */
 export type OpenSocket = (path: string, protocols: string[]) => WebSocket;
 
@@ -104,6 +106,11 @@ export class Gateway {
     return this.#messages(this.#lines(method, request, signal, poll), signal);
   }
 
+  /** {@link stream} for a caller that cannot finish without its polls, which only a WebSocket can send. */
+  exchange<Message>(method: string, request: object, signal: AbortSignal, poll: Poll): AsyncGenerator<Message, void> {
+    return this.#messages(this.#lines(method, request, signal, poll, true), signal);
+  }
+
   /** {@link stream} for much data. It is never a WebSocket, which receives faster than the page may read. */
   download<Message>(method: string, request: object, signal: AbortSignal): AsyncGenerator<Message, void> {
     return this.#messages(this.#postedLines(method, request, signal), signal);
@@ -128,7 +135,13 @@ export class Gateway {
   }
 
   /** A browser has six connections for the requests of all tabs to a server. WebSockets are not among them. */
-  async *#lines(method: string, request: object, signal: AbortSignal, poll?: Poll): AsyncGenerator<string, void> {
+  async *#lines(
+    method: string,
+    request: object,
+    signal: AbortSignal,
+    poll?: Poll,
+    needsSocket = false,
+  ): AsyncGenerator<string, void> {
     try {
       const socket = this.#openSocket?.(
         `/v3/${method}?${CONSOLE_MARK}`,
@@ -139,6 +152,7 @@ export class Gateway {
       // A proxy before the member may not pass WebSockets.
       if (!(error instanceof NotOpenedError)) throw error;
     }
+    if (needsSocket) throw new GatewayError(Code.Unavailable, NO_SOCKET);
     yield* this.#postedLines(method, request, signal);
   }
 

@@ -1,4 +1,4 @@
-import { endOfPrefix, fromBytes, type Key, toBytes } from '@kontiki/transfer';
+import { CompactedError, endOfPrefix, fromBytes, type Key, type Replay, toBytes } from '@kontiki/transfer';
 import { type ReadonlySignal, signal } from '@preact/signals';
 import { Code, type Gateway, GatewayError } from './gateway.js';
 import { grantLease, revokeLease } from './leases.js';
@@ -207,6 +207,31 @@ export class KeyStore {
     }
   }
 
+  /** Reads earlier changes, without their values, until the signal aborts. */
+  replay(signal: AbortSignal): Replay {
+    const gateway = this.#gateway;
+    return async function* ({ from, end }, { first, last }) {
+      const range = { key: btoa(from || '\0'), range_end: btoa(end) };
+      const request = { create_request: { ...range, start_revision: String(first), fragment: true } };
+      const poll = (): object => ({ progress_request: {} });
+      for await (const response of gateway.exchange<WatchBody>('watch', request, signal, poll)) {
+        const { canceled, cancel_reason: reason, compact_revision: compacted, events = [] } = response;
+        if (compacted !== undefined) throw new CompactedError(Number(compacted));
+        if (canceled) throw new GatewayError(Code.PermissionDenied, reason ?? 'the server ended the watch');
+        if (response.watch_id === '-1' && Number(response.header?.revision) >= last) return;
+        yield events.map(({ type, kv }) => ({
+          key: atob(kv.key ?? ''),
+          revision: Number(kv.mod_revision),
+          kind: type === 'DELETE' ? 'deleted' : kv.version === '1' ? 'created' : 'changed',
+          size: atob(kv.value ?? '').length,
+          start: '',
+        }));
+      }
+      signal.throwIfAborted();
+      throw new GatewayError(Code.Unavailable, 'the server ended the watch');
+    };
+  }
+
   async #range(range: object, { revision = 0, limit = 0, keysOnly = false, signal }: RangeOptions): Promise<Range> {
     const request = { ...range, revision: String(revision), limit: String(limit), keys_only: keysOnly };
     const message = await this.#read((serializable) =>
@@ -268,6 +293,7 @@ interface KeyValueBody {
 }
 
 interface WatchBody {
+  readonly header?: { readonly revision?: string };
   readonly watch_id?: string;
   readonly canceled?: boolean;
   readonly cancel_reason?: string;

@@ -4,7 +4,7 @@ export class NotOpenedError extends Error {}
 /** The code with which the server closes a WebSocket at the end of its response. */
 const NORMAL_CLOSURE = 1000;
 
-const POLL_MS = 250;
+const POLL_MS = 100;
 
 /** Called regularly. Returns a further request to send, if any. */
 export type Poll = () => object | undefined;

@@ -1,12 +1,16 @@
-/** How far an action has come. It has no value, and no key but those in its subject. */
+import type { Write } from '@kontiki/transfer';
+
+/** How far an action has come. It has no value. A note that is kept has no key but those in its subject. */
 export interface ActionNote {
-  readonly kind: 'import' | 'delete' | 'move' | 'duplicate' | 'restore';
+  readonly kind: 'import' | 'delete' | 'move' | 'duplicate' | 'restore' | 'undo';
   /** A file, a folder or a key, as it is shown. */
   readonly subject: string;
   readonly done: number;
   readonly total: number;
   /** Whether its page or its login ended before it did. Then more than `done` keys may be done. */
   readonly isCut: boolean;
+  /** Present if the action can be undone. */
+  readonly writes?: readonly Write[] | undefined;
 }
 
 /** The `localStorage`, which outlives a tab. Browsers can forbid it, and then throw. */

@@ -6,6 +6,8 @@ import {
   resumePlan,
   runPlan,
   type Store,
+  type Write,
+  writesOf,
 } from '@kontiki/transfer';
 import { type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import { GatewayError } from '../api/gateway.js';
@@ -33,6 +35,13 @@ export interface Action extends Confirmed {
   /** As far as the page knows, in keys. */
   count: Pick<Report, 'done' | 'total'>;
   stop: AbortController;
+}
+
+/** What _Undo_ would take back; `undefined` if it is not offered. */
+export function undoableWrites(kind: Action['kind'], { doneSteps, unknown }: Report): readonly Write[] | undefined {
+  if (!['delete', 'import', 'restore'].includes(kind) || unknown > 0) return undefined;
+  const writes = writesOf(doneSteps);
+  return writes.length > 0 ? writes : undefined;
 }
 
 export interface ActionPorts {
@@ -135,7 +144,14 @@ export class Actions {
     this.dismiss(action);
     this.#notes.value = [
       ...this.#notes.peek(),
-      { kind: action.kind, subject: action.subject, done, total, isCut: false },
+      {
+        kind: action.kind,
+        subject: action.subject,
+        done,
+        total,
+        isCut: false,
+        writes: undoableWrites(action.kind, report),
+      },
     ];
   }
 }

@@ -18,7 +18,7 @@ export function Dialog({ title, onClose, isWide = false, children }: DialogProps
     const dialog = element.current!;
     dialog.showModal();
     // Otherwise the button that closes it has the focus. Enter alone destroys nothing.
-    dialog.querySelector<HTMLElement>('input, .actions button:not(.dangerous)')?.focus();
+    dialog.querySelector<HTMLElement>('input:not(.actions input), .actions button:not(.dangerous)')?.focus();
     // Gives the focus back to where it was.
     return () => dialog.close();
   }, []);

@@ -1,6 +1,6 @@
+import { timeOf } from '@kontiki/transfer';
 import type { JSX } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { timeOf } from '../api/revisions.js';
 import { t, timeText } from '../i18n/index.js';
 import { useSession } from '../session/session.js';
 

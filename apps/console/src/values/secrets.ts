@@ -2,9 +2,9 @@ import { fromUtf8, type Key } from '@kontiki/transfer';
 
 /** These count also within a word, as in `PGPASSWORD`. */
 const SECRET_PARTS =
-  /pass ?w(?:or)?d|pass ?phrase|secret(?!ar)|credential|token(?!i[sz])|conn(?:ection)? ?str(?:ing)?\b|密码|密钥|私钥|口令|令牌|凭[证据]/;
+  /pass ?w(?:or)?d(?! ?less\b)|pass ?phrase|secret(?!ar)|credential|token(?!i[sz])|conn(?:ection)? ?str(?:ing)?\b|密码|密钥|私钥|口令|令牌|凭[证据]/;
 const SECRET_WORDS =
-  /\b(?:(?:db|require)?pass|pwd?|creds?|dsn|jwt|psk|authorization|keystore|kubeconfig|id (?:rsa|ecdsa|ed))\b|\bauth$/;
+  /\b(?:(?:db|require|(?<!proxy ))pass(?! (?:host|through)\b)|pwd?|creds?|dsn|jwt|psk|authorization|keystore|kubeconfig|id (?:rsa|ecdsa|ed))\b|\bauth$/;
 /** `key` alone is too common in a store of keys. */
 const SECRET_KEYS =
   /\b(?:api|app|access|account|auth|client|crypto|encryption|hmac|licen[cs]e|master|priv|private|server|session|shared|sign|signing|ssh|ssl|tls) ?keys?\b/;
@@ -16,8 +16,16 @@ const KEY_FILES = /\.(?:key|pem|p12|pfx|jks)$/i;
 const FIELD_NAMES = /(?<![\p{L}\p{N}_.-])[\p{L}\p{N}_.-]+(?=\\?["']?(?:\s*[:=]|>))/gu;
 /** Kubernetes names a secret in the value of another field: `name: DB_PASSWORD`, `kind: Secret`. */
 const NAMING_FIELDS = /\b(?:name|kind)["']?\s*[:=]\s*["']?([\p{L}\p{N}_.-]+)/gu;
+/** What follows the name of a field that is empty or a switch. */
+const NO_VALUE = /^\\?["']?\s*[:=]\s*(?:\{\}|\[\]|""|true|false|null)\s*(?:[,}]|$)/;
+/** A field such as `key-auth` with an object configures a plugin. Only a `key` in it is a secret by itself. */
+const PLUGIN_OPTIONS = /^[-_]auth["']?\s*:\s*\{(?!(?:[^{}]|\{[^{}]*\})*?\bkey["']?\s*:)/;
+/** The value of a field is judged by so many characters. */
+const MAX_VALUE_LENGTH = 1000;
 /** In JSON, the slashes of a URL may be escaped. Go's connection strings for MySQL have no scheme. */
-const CREDENTIALS = /:(?:\\?\/){2}[^\s/:@]*:[^\s/@]+(?:@|…$)|@(?:tcp|unix)\(|PRIVATE KEY-----/;
+const CREDENTIALS = /:(?:\\?\/){2}[^\s/:@[]*:[^\s/@]+(?:@|…$)|@(?:tcp|unix)\(|PRIVATE KEY-----/;
+/** A URL does not go on after the end of its string, and a list of hosts with ports is not a password. */
+const URL_ENDS = /(?<=["'])(?=[,}\]])|(?<=:\d{2,5})(?=,[\w.-]+:\d)/g;
 
 /** Whether a part of a key's name suggests a password, a token or a private key. */
 export function isSecretName(key: Key): boolean {
@@ -26,9 +34,15 @@ export function isSecretName(key: Key): boolean {
 
 /** Whether a part of a value has a field with such a name, a URL with a password, or a private key. */
 export function containsSecret(excerpt: string): boolean {
-  const names = new Set(excerpt.match(FIELD_NAMES));
+  const names = new Set<string>();
+  for (const { 0: name, index } of excerpt.matchAll(FIELD_NAMES)) {
+    const end = index + name.length;
+    const isEmpty = NO_VALUE.test(excerpt.slice(end, end + MAX_VALUE_LENGTH));
+    if (!isEmpty && !PLUGIN_OPTIONS.test(excerpt.slice(Math.max(end - '-auth'.length, index), end + MAX_VALUE_LENGTH)))
+      names.add(name);
+  }
   for (const [, name] of excerpt.matchAll(NAMING_FIELDS)) names.add(name!);
-  return CREDENTIALS.test(excerpt) || [...names].some(hasSecretWord);
+  return CREDENTIALS.test(excerpt.replace(URL_ENDS, ' ')) || [...names].some(hasSecretWord);
 }
 
 function hasSecretWord(name: string): boolean {

@@ -63,8 +63,15 @@ async function show({ value, format }: { readonly value: Bytes; readonly format:
 }
 
 /** @returns the pages of `diffPages` */
-async function compare([key, ...values]: readonly [Key, Bytes, Bytes]): Promise<readonly string[]> {
-  const [before, after] = await Promise.all(values.map((value) => show({ value, format: detectFormat(key, value) })));
+async function compare([key, older, newer, isJsonAsStored]: readonly [Key, Bytes, Bytes, boolean]): Promise<
+  readonly string[]
+> {
+  const values = [older, newer] as const;
+  const formatOf = (value: Bytes): ShownFormat => {
+    const format = detectFormat(key, value);
+    return format === 'json' && isJsonAsStored ? 'text' : format;
+  };
+  const [before, after] = await Promise.all(values.map((value) => show({ value, format: formatOf(value) })));
   if (before!.text !== after!.text) return diffPages(before!.text, after!.text);
   // Indented JSON and objects of Kubernetes do not show all bytes, so the values may differ nevertheless.
   return diffPages(showValue(values[0], 'text'), showValue(values[1], 'text'));

@@ -203,6 +203,68 @@ describe.skipIf(launchOptions === undefined)('the console does what it has shown
     expect(values).toEqual(['token', '80', undefined]);
   });
 
+  it('undoes a delete, except for a key that was written again and a lock', async () => {
+    await web.putAll(['oops/a', 'oops/b']);
+    await web.put('oops/lock', 'v', await web.grant(900));
+    await web.open('#/keys?folder=oops/');
+    await web.act('Delete all…');
+    await web.confirm('Delete 3');
+    await see('Deleted: 3 of 3');
+    await web.put('oops/b', 'theirs');
+    await web.picture('undo-offer');
+    await web.click('Undo…');
+    await see('changed again since, and that are left as they are: 1');
+    await web.picture('undo');
+    expect(await web.violations()).toEqual([]);
+    await web.confirm('Undo 1');
+    await see('Written: 1 of 1');
+    expect(await Promise.all(['a', 'b', 'lock'].map((name) => web.stored(`oops/${name}`)))).toEqual([
+      'v',
+      'theirs',
+      undefined,
+    ]);
+  });
+
+  it('finds a deleted folder after many other writes, and brings back only that', async () => {
+    await web.putAll(numbered('mislaid/', 200));
+    await web.call('kv/deleterange', { key: btoa('mislaid/'), range_end: btoa('mislaid0') });
+    for (let i = 0; i < 15; i++) await Promise.all(numbered('noise/', 100).map((key) => web.put(key, `${i}`)));
+    await web.open('#/keys');
+    await web.choose('History');
+    await web.click('Load more');
+    await expect.poll(() => web.page.locator('.revisions > li').count()).toBe(100);
+    await web.picture('folder-history');
+    await web.choose('Deleted keys');
+    const row = web.page.locator('.revisions > li', { hasText: 'mislaid/1000' });
+    await see('There are no earlier changes');
+    await see('--audit-log');
+    await web.picture('deleted-keys');
+    expect(await web.violations()).toEqual([]);
+    await row.getByRole('button', { name: 'Undo…' }).click();
+    await web.confirm('Undo 200');
+    await see('Written: 200 of 200');
+    expect([await web.count('mislaid/'), await web.stored('noise/1000')]).toEqual([200, '14']);
+  });
+
+  it('shows the keys before a deletion, and those of a revision that is typed', async () => {
+    const { header } = (await web.put('brief', 'once')) as { readonly header: { readonly revision: string } };
+    await web.call('kv/deleterange', { key: btoa('brief') });
+    await web.open('#/keys?key=brief&tab=history');
+    await web.click('All keys before the deletion');
+    await see('once');
+    await web.click('Back to now');
+    await see('The key does not exist');
+    for (const [text, shown] of [
+      ['yesterday', 'Enter a revision, or a time'],
+      [header.revision, 'once'],
+    ]) {
+      await web.page.getByLabel('Revision or time').fill(text!);
+      await web.page.keyboard.press('Enter');
+      await see(shown!);
+      await web.picture(`go-to-${text === 'yesterday'}`);
+    }
+  });
+
   it('undoes a change that has filled a quota', async () => {
     await web.putAll(numbered('team/old/', 129));
     const { header } = (await web.put('team/old/port', '80')) as { readonly header: { readonly revision: string } };

@@ -46,7 +46,7 @@ describe.skipIf(launchOptions === undefined)('what the console says about a chan
     await open('#/keys?key=app/a.json&tab=history');
     await web.page.locator('.history .diff').waitFor();
     expect(await web.page.locator('.added').count()).toBe(0);
-    for (const text of ['was compacted', 'time unknown', 'author unknown']) await see(text);
+    for (const text of ['was compacted', 'time unknown', 'author unknown', '--audit-log']) await see(text);
     await web.picture('compacted');
   });
 
@@ -111,6 +111,30 @@ describe.skipIf(launchOptions === undefined)('what the console says about a chan
     await web.picture('upload-difference');
   });
 
+  it('searches in the editor, and shows that indenting changes the bytes', async () => {
+    await web.put('app/wide.json', JSON.stringify({ ...Array.from({ length: 500 }, () => 1), last: true }));
+    await open('#/keys?key=app/wide.json');
+    const { page } = web;
+    await web.click('Edit');
+    await web.click('Indent');
+    await page.locator('.cm-line').nth(5).click();
+    await page.keyboard.press('Control+f');
+    await page.getByLabel('Find').pressSequentially('last');
+    await page.keyboard.press('Enter');
+    await page.locator('.cm-searchMatch-selected').waitFor();
+    await web.picture('editor-search');
+    expect(await web.violations()).toEqual([]);
+    await page.keyboard.press('Escape');
+    await page.keyboard.insertText('final');
+    await web.click('Save');
+    await page.locator('dialog .removed', { hasText: '{"0":1,"1":1' }).waitFor();
+    await web.picture('review-indent');
+    await page.getByLabel('as stored').uncheck();
+    await expect.poll(() => page.locator('dialog .added').count()).toBe(1);
+    await web.confirm('Keep editing');
+    await web.click('Cancel');
+  });
+
   it('warns in the banner while a prefix is at its quota', async () => {
     await open('');
     await web.put('full/a', '1');
@@ -169,7 +193,8 @@ describe.skipIf(launchOptions === undefined)('what the console says about a chan
     await see('No call matches');
     await page.getByRole('button', { name: /robot/ }).last().click();
     await page.getByRole('menuitem', { name: 'Password' }).click();
-    await page.locator('dialog input').fill('new');
+    for (const label of ['Password', 'Type it again'])
+      await page.locator('dialog').getByLabel(label, { exact: true }).fill('new');
     await web.confirm('Save');
     await see('does not log in');
     await web.picture('no-password');

@@ -324,6 +324,11 @@ describe.skipIf(launchOptions === undefined)('the console of a cluster of three'
       await web.click('Add a user');
       await page.getByRole('textbox', { name: 'User' }).fill(name);
       await page.getByRole('textbox', { name: 'Password' }).fill(password);
+      await page.getByLabel('Type it again').fill(`${password}x`);
+      await web.confirm('Save');
+      await page.getByText('The two passwords differ').waitFor();
+      await web.picture('password');
+      await page.getByLabel('Type it again').fill(password);
       await web.confirm('Save');
       await page.getByText('no roles').first().waitFor();
     }

@@ -92,6 +92,8 @@ describe.skipIf(launchOptions === undefined)('a console on a shared screen', () 
     await web.picture('two-words');
     await web.open('#/keys?find=green+colour&values=1');
     await expect.poll(() => page.getByRole('treeitem').allInnerTexts()).toEqual(['shop/colour']);
+    await web.open('#/keys?find=shop/*_url*');
+    await expect.poll(() => page.getByRole('treeitem').allInnerTexts()).toEqual(['shop/db_url']);
   });
 
   it('tells two clusters with the same member name apart, also on a phone', async () => {

@@ -6,6 +6,7 @@ import type { Store, StoredKey } from '../store.js';
 import {
   type ActionOptions,
   batchesOf,
+  type Limits,
   type Plan,
   planOf,
   REQUEST_OVERHEAD_BYTES,
@@ -86,6 +87,8 @@ export interface Restore {
   readonly revision: number;
   /** Whether keys that did not exist at the revision are deleted. */
   readonly deletesLater: boolean;
+  /** Whether a deleted key gets its lease back, if that has not ended. Otherwise it is left out. Default: it does. */
+  readonly recreatesLeased?: boolean;
   /** Whether a key whose lease has ended is created without a lease. Otherwise it is left out. */
   readonly dropsEndedLeases: boolean;
 }
@@ -93,13 +96,15 @@ export interface Restore {
 export interface RestorePlan extends ComparedPlan {
   /** The number of keys that did not exist at the revision. */
   readonly later: number;
+  /** The keys that are gone, and whose lease still exists. */
+  readonly leased: readonly Key[];
   /** The keys that are gone, and whose lease has ended. */
   readonly expired: readonly Key[];
 }
 
-interface RestoreOptions extends ActionOptions {
+export interface RestoreOptions extends ActionOptions {
   /** Called before the plan is checked. If it is refused, another choice about these keys may still fit. */
-  readonly onCompared?: (found: Pick<RestorePlan, 'later' | 'expired'>) => void;
+  readonly onCompared?: (found: Pick<RestorePlan, 'later' | 'leased' | 'expired'>) => void;
 }
 
 /**
@@ -109,32 +114,14 @@ interface RestoreOptions extends ActionOptions {
  * @throws TransferError, the errors of the store, or the reason of the signal
  */
 export async function planRestore(store: Store, restore: Restore, options: RestoreOptions = {}): Promise<RestorePlan> {
-  const { selection, revision, deletesLater, dropsEndedLeases } = restore;
+  const { selection, revision, deletesLater } = restore;
   const limits = await readLimits(store);
   const reading = { ...options, maxTxnOps: limits.maxTxnOps };
   const earlier = await readSelection(store, selection, { ...reading, revision });
   const present = new Map((await readSelection(store, selection, reading)).map((kv) => [kv.key, kv]));
-  const total = earlier.length + present.size;
-  const isAlive = new Map([['', true]]);
-  const changes: Change[] = [];
-  const expired: Key[] = [];
-  for (const { key, value, lease } of earlier) {
-    const change = changeOf(key, value, present.get(key), total);
-    if (present.delete(key)) {
-      changes.push(change);
-      continue;
-    }
-    options.signal?.throwIfAborted();
-    if (!isAlive.has(lease)) isAlive.set(lease, await store.hasLease(lease));
-    if (isAlive.get(lease)) changes.push({ ...change, lease });
-    else if (expired.push(key) > 0 && dropsEndedLeases) changes.push(change);
-  }
-  for (const kv of deletesLater ? present.values() : []) changes.push(changeOf(kv.key, undefined, kv, total));
-  options.onCompared?.({ later: present.size, expired });
-  const plan = planOf(changes.filter(isStep), limits);
-  await checkLeases(store, plan.steps, limits, options);
+  const plan = await planReturn(store, limits, { ...restore, earlier, present }, options);
   const existed = new Set(earlier.map(({ key }) => key));
-  const equal: Step[] = changes.filter((change) => !isStep(change));
+  const equal: Step[] = plan.changes.filter((change) => !isStep(change));
   for (const entry of deletesLater ? selection : []) {
     if ('key' in entry && !existed.has(entry.key) && !present.has(entry.key))
       equal.push({ key: entry.key, value: undefined, expected: 0 });
@@ -144,11 +131,45 @@ export async function planRestore(store: Store, restore: Restore, options: Resto
     equal,
     folders: deletesLater ? foldersOf(selection) : [],
     stepFor: (key) => (existed.has(key) ? undefined : { key, value: undefined, expected: 'any' }),
-    changes,
-    counts: countsOf(changes),
-    later: present.size,
-    expired,
   };
+}
+
+interface Return extends Omit<Restore, 'selection' | 'revision'> {
+  readonly earlier: readonly StoredKey[];
+  readonly present: ReadonlyMap<Key, StoredKey>;
+}
+
+/** Plans the steps from the present keys back to the earlier ones. */
+export async function planReturn(
+  store: Store,
+  limits: Limits,
+  { earlier, present, deletesLater, recreatesLeased = true, dropsEndedLeases }: Return,
+  options: RestoreOptions,
+): Promise<RestorePlan> {
+  const total = earlier.length + present.size;
+  const later = new Map(present);
+  const isAlive = new Map<string, boolean>();
+  const changes: Change[] = [];
+  const leased: Key[] = [];
+  const expired: Key[] = [];
+  for (const { key, value, lease } of earlier) {
+    const change = changeOf(key, value, present.get(key), total);
+    if (later.delete(key) || lease === '') {
+      changes.push(change);
+      continue;
+    }
+    options.signal?.throwIfAborted();
+    if (!isAlive.has(lease)) isAlive.set(lease, await store.hasLease(lease));
+    (isAlive.get(lease) ? leased : expired).push(key);
+    if (isAlive.get(lease) && recreatesLeased) changes.push({ ...change, lease });
+    if (!isAlive.get(lease) && dropsEndedLeases) changes.push(change);
+  }
+  for (const kv of deletesLater ? later.values() : []) changes.push(changeOf(kv.key, undefined, kv, total));
+  const found = { later: later.size, leased, expired };
+  options.onCompared?.(found);
+  const plan = planOf(changes.filter(isStep), limits);
+  await checkLeases(store, plan.steps, limits, options);
+  return { ...plan, ...found, changes, counts: countsOf(changes) };
 }
 
 /** @param total  the number of all changes, which share the memory for previews */

@@ -25,6 +25,8 @@ export interface DoneStep {
   readonly step: Step;
   /** The modification revision that its key then had, unless the step deletes it. */
   readonly revision: number;
+  /** The key was found to be as the step wanted it. Unless the step is uncertain, another client has made it so. */
+  readonly isFound?: boolean;
 }
 
 /** Each step is in one of the lists. */
@@ -83,7 +85,7 @@ function reviewKey(step: Step, found: ReadonlyMap<Key, StoredKey>, { done, valid
   const { key, value, expected, source, isAccepted } = step;
   const kv = found.get(key);
   if (source === undefined) {
-    if (kv?.value === value) done.push({ step, revision: kv?.modRevision ?? 0 });
+    if (kv?.value === value) done.push({ step, revision: kv?.modRevision ?? 0, isFound: true });
     else if (isAccepted) valid.push({ ...step, expected: kv === undefined ? 0 : 'any' });
     else if (isAsPlanned(step, found)) valid.push(step);
     else changed.push({ key, reason: !kv ? 'deleted' : expected === 0 ? 'added' : 'modified', canInclude: true, step });
@@ -129,7 +131,7 @@ async function reviewRange(
     }
   }
   const gone = range.count - unchanged.length - modified;
-  if (gone > 0) done.push({ step: { ...step, range: { ...range, count: gone } }, revision: 0 });
+  if (gone > 0) done.push({ step: { ...step, range: { ...range, count: gone } }, revision: 0, isFound: true });
   if (modified + added > 0) for (const each of unchanged) valid.push(each);
   else if (unchanged.length > 0) valid.push({ ...step, range: { ...range, count: unchanged.length } });
 }

@@ -100,11 +100,16 @@ export async function readSelection(
   for await (const page of selectedPages(store, selection, options)) {
     kvs.push(...page);
     bytes += bytesOf(page);
-    if (kvs.length > MAX_HELD_KEYS || bytes > MAX_HELD_MEBIBYTES * 2 ** 20)
-      throw new TransferError('transfer.action.tooMany', { count: MAX_HELD_KEYS, size: MAX_HELD_MEBIBYTES });
+    checkHeld(kvs.length, bytes);
     onProgress?.('comparing', kvs.length, 0);
   }
   return kvs;
+}
+
+/** @throws TransferError if a plan cannot hold that much */
+export function checkHeld(keys: number, bytes: number): void {
+  if (keys > MAX_HELD_KEYS || bytes > MAX_HELD_MEBIBYTES * 2 ** 20)
+    throw new TransferError('transfer.action.tooMany', { count: MAX_HELD_KEYS, size: MAX_HELD_MEBIBYTES });
 }
 
 /**
@@ -137,6 +142,6 @@ export async function selectedStore(store: Store, selection: readonly Selected[]
   };
 }
 
-function bytesOf(kvs: readonly StoredKey[]): number {
+export function bytesOf(kvs: readonly StoredKey[]): number {
   return kvs.reduce((sum, { key, value }) => sum + key.length + value.length, 0);
 }

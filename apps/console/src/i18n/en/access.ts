@@ -8,6 +8,8 @@ export const access = {
   'access.enableBelow': 'You can enable it at the end of this page.',
   'access.enableExplained':
     'Clients without a user and password are rejected from then on, this page included: have the password of root at hand.',
+  'access.enableUntried':
+    'No password can be tried before that. If you are not sure of the password of root, cancel and set it again.',
   'access.needsRoot': 'To enable it, first add the user root and give it the role root.',
   'access.off': 'Authentication is disabled: every client may read and write all keys.',
   'access.on': 'Authentication is enabled: users may do what their roles allow.',
@@ -97,6 +99,8 @@ export const access = {
   'user.deleteExplained': '{user} can no longer log in, and its tokens are invalid at once.',
   'user.hasRoles': 'Roles: {roles}',
   'user.noRoles': 'no roles',
+  'user.passwordsDiffer': 'The two passwords differ. Type them again.',
+  'user.repeatPassword': 'Type it again',
   users: 'Users',
   'users.none': 'There are no users. They are needed only if not everybody may read and write all keys.',
 } as const;

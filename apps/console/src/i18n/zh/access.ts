@@ -8,6 +8,7 @@ export const access: Readonly<Record<keyof typeof english, string>> = {
   'access.enable': '启用身份验证',
   'access.enableBelow': '可以在本页末尾启用。',
   'access.enableExplained': '此后没有用户名和密码的客户端将被拒绝，包括此页面：请准备好 root 的密码。',
+  'access.enableUntried': '启用之前无法验证密码。如果不确定 root 的密码，请取消并重新设置。',
   'access.needsRoot': '要启用它，请先添加用户 root 并授予其角色 root。',
   'access.off': '身份验证已禁用：任何客户端都可以读写所有键。',
   'access.on': '身份验证已启用：用户只能执行其角色允许的操作。',
@@ -94,6 +95,8 @@ export const access: Readonly<Record<keyof typeof english, string>> = {
   'user.deleteExplained': '{user} 将无法再登录，其令牌立即失效。',
   'user.hasRoles': '角色：{roles}',
   'user.noRoles': '没有角色',
+  'user.passwordsDiffer': '两次输入的密码不一致，请重新输入。',
+  'user.repeatPassword': '再输入一次',
   users: '用户',
   'users.none': '没有用户。仅当并非所有人都可以读写所有键时才需要用户。',
 };

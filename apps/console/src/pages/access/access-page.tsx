@@ -79,6 +79,7 @@ export function AccessPage(): JSX.Element {
           onClose={() => setSwitching(false)}
         >
           <p>{t(isEnabled ? 'access.disableExplained' : 'access.enableExplained')}</p>
+          {!isEnabled && <p class="note">{t('access.enableUntried')}</p>}
         </Confirm>
       )}
     </div>

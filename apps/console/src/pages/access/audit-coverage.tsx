@@ -1,5 +1,5 @@
+import { GAPS, type MemberSearch } from '@kontiki/transfer';
 import type { JSX } from 'preact';
-import { GAPS, type MemberSearch } from '../../api/audit.js';
 import { t, timeText } from '../../i18n/index.js';
 
 /** Says for each member what a search has covered, and what it has not. */

@@ -1,6 +1,6 @@
+import { type AuditLine, continueSearch, LOGIN_METHOD, type MemberSearch, startSearches } from '@kontiki/transfer';
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import { type AuditLine, continueSearch, LOGIN_METHOD, type MemberSearch, startSearches } from '../../api/audit.js';
 import { t, timeText } from '../../i18n/index.js';
 import { useSession } from '../../session/session.js';
 import { Check } from '../../ui/check.js';

@@ -89,8 +89,11 @@ function Credentials({ user, onChanged, onClose }: DialogProps & { readonly user
   const { gateway } = useSession();
   const [name, setName] = useState(user?.name ?? '');
   const [password, setPassword] = useState('');
+  const [repeated, setRepeated] = useState('');
   const title = user === undefined ? t('user.add') : t('user.changePassword', { user: user.name });
   const save = async (): Promise<void> => {
+    // A typing error that nobody sees can lock root out.
+    if (repeated !== password) throw new Error(t('user.passwordsDiffer'));
     await gateway.call(user === undefined ? 'auth/user/add' : 'auth/user/changepw', { name, password });
     if (user !== undefined) {
       // The member reports success also for a user without a password. Other errors say nothing about that.
@@ -108,17 +111,30 @@ function Credentials({ user, onChanged, onClose }: DialogProps & { readonly user
           <input required autocomplete="off" value={name} onInput={(event) => setName(event.currentTarget.value)} />
         </label>
       )}
-      <label class="field">
-        {t('login.password')}
-        <input
-          type="password"
-          required
-          autocomplete="new-password"
-          value={password}
-          onInput={(event) => setPassword(event.currentTarget.value)}
-        />
-      </label>
+      <NewPassword label={t('login.password')} value={password} onChange={setPassword} />
+      <NewPassword label={t('user.repeatPassword')} value={repeated} onChange={setRepeated} />
     </Confirm>
+  );
+}
+
+interface NewPasswordProps {
+  readonly label: string;
+  readonly value: string;
+  readonly onChange: (value: string) => void;
+}
+
+function NewPassword({ label, value, onChange }: NewPasswordProps): JSX.Element {
+  return (
+    <label class="field">
+      {label}
+      <input
+        type="password"
+        required
+        autocomplete="new-password"
+        value={value}
+        onInput={(event) => onChange(event.currentTarget.value)}
+      />
+    </label>
   );
 }
 

@@ -1,8 +1,9 @@
-import { type Report, TransferError } from '@kontiki/transfer';
+import { type Report, TransferError, type Write } from '@kontiki/transfer';
 import type { JSX } from 'preact';
+import { useMemo } from 'preact/hooks';
 import { Code, GatewayError } from '../../api/gateway.js';
 import { t } from '../../i18n/index.js';
-import type { Action } from '../../session/actions.js';
+import { type Action, undoableWrites } from '../../session/actions.js';
 import { useSession } from '../../session/session.js';
 import { Dialog } from '../../ui/dialog.js';
 import { Problem } from '../../ui/task.js';
@@ -10,8 +11,13 @@ import { keyLabel } from '../../values/key-label.js';
 import { KeyList } from './key-list.js';
 import { doneText, ProgressBar } from './progress.js';
 
+interface ActionDialogProps {
+  readonly action: Action;
+  readonly onUndo: (writes: readonly Write[]) => void;
+}
+
 /** The progress of an action, then its report and the ways to go on. Closing it changes nothing. */
-export function ActionDialog({ action }: { readonly action: Action }): JSX.Element {
+export function ActionDialog({ action, onUndo }: ActionDialogProps): JSX.Element {
   const { actions } = useSession();
   const { kind, subject } = action;
   const progress = action.progress.value;
@@ -24,7 +30,7 @@ export function ActionDialog({ action }: { readonly action: Action }): JSX.Eleme
         <strong class="key-name">{subject}</strong>
       </p>
       {progress === undefined ? (
-        <Ending action={action} report={action.report.value!} />
+        <Ending action={action} report={action.report.value!} onUndo={onUndo} />
       ) : (
         <>
           <ProgressBar kind={kind} progress={progress} />
@@ -61,11 +67,14 @@ export function reportText({ kind }: Action, report: Report): string {
     .join(' ');
 }
 
-function Ending({ action, report }: { readonly action: Action; readonly report: Report }): JSX.Element {
+function Ending({ action, report, onUndo }: ActionDialogProps & { readonly report: Report }): JSX.Element {
   const { actions } = useSession();
   const { ending, error, left, changed, changedSince, skipsChanged } = report;
   const mustChoose = changed.length > 0 && !skipsChanged;
-  const canInclude = changed.some((each) => each.canInclude);
+  const { kind } = action;
+  // An undo never overwrites what others have changed.
+  const canInclude = kind !== 'undo' && changed.some((each) => each.canInclude);
+  const writes = useMemo(() => undoableWrites(kind, report), [kind, report]);
   const isDenied =
     error instanceof TransferError || (error instanceof GatewayError && error.code === Code.PermissionDenied);
   const resume = (choice: Parameters<typeof actions.resume>[1], label: string): JSX.Element => (
@@ -92,7 +101,7 @@ function Ending({ action, report }: { readonly action: Action; readonly report: 
               </>
             )}
           />
-          {canInclude && <p class="muted">{t(`changed.with.${action.kind}`)}</p>}
+          {canInclude && <p class="muted">{t(`changed.with.${kind}`)}</p>}
         </>
       )}
       {changedSince !== undefined && changedSince.length > 0 && (
@@ -105,6 +114,11 @@ function Ending({ action, report }: { readonly action: Action; readonly report: 
         {left > 0 && (mustChoose ? resume('without', t('action.without')) : resume('same', t('action.continue')))}
         {left === 0 && changedSince === undefined && resume('same', t('action.check'))}
         {canInclude && resume('with', t('action.with'))}
+        {writes !== undefined && (
+          <button type="button" onClick={() => onUndo(writes)}>
+            {t('undo.some')}
+          </button>
+        )}
         <button type="button" onClick={() => actions.dismiss(action)}>
           {t(ending === 'complete' ? 'action.dismiss' : 'action.giveUp')}
         </button>

@@ -4,9 +4,8 @@ import { useState } from 'preact/hooks';
 import { t } from '../../i18n/index.js';
 import { useSession } from '../../session/session.js';
 import { Check } from '../../ui/check.js';
-import { keyLabel } from '../../values/key-label.js';
 import { ChangesPreview } from './changes-preview.js';
-import { KeyList } from './key-list.js';
+import { LeftOut } from './left-out.js';
 import { PlanDialog } from './plan-dialog.js';
 import { subjectOf } from './subject.js';
 import { usePlan } from './use-plan.js';
@@ -48,13 +47,9 @@ export function RestoreDialog({ selection, revision, ...props }: RestoreDialogPr
       {(later > 0 || deletesLater) && (
         <Check label={t('restore.later', { count: later })} isOn={deletesLater} onChange={setDeletesLater} />
       )}
-      {expired.length > 0 && (
-        <div class="note confirm">
-          <p>{t('restore.expired', { count: expired.length })}</p>
-          <KeyList items={expired} render={keyLabel} />
-          <Check label={t('restore.dropLeases')} isOn={dropsEndedLeases} onChange={setDropsEndedLeases} />
-        </div>
-      )}
+      <LeftOut keys={expired} reason="restore.expired">
+        <Check label={t('restore.dropLeases')} isOn={dropsEndedLeases} onChange={setDropsEndedLeases} />
+      </LeftOut>
       {plan !== undefined && <ChangesPreview plan={plan} wanted={t('time.then', { revision })} />}
     </PlanDialog>
   );

@@ -2,6 +2,7 @@ import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirro
 import { json } from '@codemirror/lang-json';
 import { yaml } from '@codemirror/lang-yaml';
 import { bracketMatching, HighlightStyle, indentOnInput, syntaxHighlighting } from '@codemirror/language';
+import { search, searchKeymap } from '@codemirror/search';
 import { EditorState, type Extension, Facet, Transaction } from '@codemirror/state';
 import {
   drawSelection,
@@ -22,6 +23,8 @@ export interface CodeEditorOptions {
   readonly format: Format;
   /** For screen readers. */
   readonly label: string;
+  /** Translations of the search panel, by its English texts. */
+  readonly phrases: Readonly<Record<string, string>>;
   readonly hasFocus: boolean;
   readonly onChange: (text: string) => void;
   readonly onSave: () => void;
@@ -38,6 +41,15 @@ const theme = EditorView.theme({
   '.cm-specialChar': { color: 'var(--bad)' },
   '.cm-cursor': { borderLeftColor: 'var(--text)' },
   '.cm-gutters': { color: 'var(--muted)', backgroundColor: 'var(--panel)', border: 'none' },
+  '.cm-panels': { color: 'var(--text)', backgroundColor: 'var(--panel)', borderColor: 'var(--line)' },
+  '.cm-panel.cm-search :is(.cm-textfield, .cm-button)': {
+    color: 'inherit',
+    background: 'var(--field)',
+    border: '1px solid var(--border)',
+    borderRadius: '6px',
+    font: 'inherit',
+  },
+  '.cm-panel.cm-search :is(label, [name=close])': { color: 'inherit', font: 'inherit' },
   '.cm-activeLine, .cm-activeLineGutter': { backgroundColor: 'var(--hover)' },
   '&.cm-focused > .cm-scroller > .cm-selectionLayer .cm-selectionBackground, .cm-selectionBackground': {
     backgroundColor: 'var(--selection)',
@@ -72,6 +84,7 @@ export function openCodeEditor({
   text,
   format,
   label,
+  phrases,
   hasFocus,
   onChange,
   onSave,
@@ -91,9 +104,18 @@ export function openCodeEditor({
     indentOnInput(),
     bracketMatching(),
     highlightActiveLine(),
-    keymap.of([{ key: 'Mod-s', run: save, preventDefault: true }, ...defaultKeymap, ...historyKeymap, indentWithTab]),
+    keymap.of([
+      { key: 'Mod-s', run: save, preventDefault: true },
+      ...searchKeymap,
+      ...defaultKeymap,
+      ...historyKeymap,
+      indentWithTab,
+    ]),
+    // The browser's own search finds only the lines that are in view.
+    search({ top: true }),
+    EditorState.phrases.of(phrases),
     EditorView.lineWrapping,
-    EditorView.contentAttributes.of({ 'aria-label': label }),
+    EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
     EditorView.updateListener.of(({ docChanged, state }) => {
       if (docChanged && isFilled) onChange(textOf(state));
     }),

@@ -18,11 +18,19 @@ interface DiffViewProps {
   readonly after: Uint8Array<ArrayBuffer> | undefined;
   /** Shows added lines like unchanged ones, for a value that has nothing to be compared with. */
   readonly isUnmarked?: boolean;
+  /** Compares JSON with its own spaces and line breaks. Default: both values are indented alike. */
+  readonly isJsonAsStored?: boolean;
 }
 
 /** The differences of two values, line by line. */
-export function DiffView({ name, before = NONE, after = NONE, isUnmarked = false }: DiffViewProps): JSX.Element {
-  const input = useMemo(() => [name, before, after] as const, [name, before, after]);
+export function DiffView({
+  name,
+  before = NONE,
+  after = NONE,
+  isUnmarked = false,
+  isJsonAsStored = false,
+}: DiffViewProps): JSX.Element {
+  const input = useMemo(() => [name, before, after, isJsonAsStored] as const, [name, before, after, isJsonAsStored]);
   const { result: pages, error, isStale } = useJob('compare', input);
   const [[page], pager] = usePages(pages ?? [], 1);
   if (error !== undefined) return <Problem error={error} />;

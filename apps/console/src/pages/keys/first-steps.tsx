@@ -7,7 +7,7 @@ import { Problem, useTask } from '../../ui/task.js';
 
 /** Greets on a server without keys: what it is, and three things to try. */
 export function FirstSteps({ onChanged }: { readonly onChanged: () => void }): JSX.Element {
-  const { keys, router, settings, rights } = useSession();
+  const { keys, router, settings, rights, revisions } = useSession();
   const task = useTask();
   const put = (): Promise<void> =>
     task.run(async () => {
@@ -19,6 +19,11 @@ export function FirstSteps({ onChanged }: { readonly onChanged: () => void }): J
   return (
     <article class="details welcome">
       <h2>{t('welcome.title')}</h2>
+      {revisions.value.newest > 1 && (
+        <p>
+          <a href="#/keys?tab=deleted">{t('deleted')}</a>
+        </p>
+      )}
       <p>{t('welcome.what')}</p>
       <ol>
         <li>

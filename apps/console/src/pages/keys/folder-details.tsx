@@ -12,6 +12,7 @@ import { ExportDialog } from '../actions/export-dialog.js';
 import { MoveDialog } from '../actions/move-dialog.js';
 import { RestoreDialog } from '../actions/restore-dialog.js';
 import { useExport } from '../actions/use-export.js';
+import { FolderHistory } from './folder-history.js';
 import { FolderTable } from './folder-table.js';
 import { Breadcrumb, selecting } from './links.js';
 import { UploadDialog } from './upload-dialog.js';
@@ -41,7 +42,8 @@ export function FolderDetails({ prefix, revision, isReadOnly, changes, onChanged
   const canRead = rights.value.canRead(prefix, end);
   const canWrite = !isReadOnly && rights.value.canWrite(prefix, end);
   const { tab, from = '' } = router.route.value.params;
-  const isUsage = tab === 'usage' && revision === undefined;
+  const tabs = canRead ? (['history', 'deleted', 'usage'] as const) : (['usage'] as const);
+  const view = revision === undefined ? (tabs.find((each) => each === tab) ?? '') : '';
   const divider = parseKey(separator.value);
 
   const readCount = async (): Promise<void> => {
@@ -75,11 +77,8 @@ export function FolderDetails({ prefix, revision, isReadOnly, changes, onChanged
         {revision === undefined && (
           <Choice
             label={t('view')}
-            options={[
-              ['', t('folder.content')],
-              ['usage', t('usage')],
-            ]}
-            value={isUsage ? 'usage' : ''}
+            options={[['', t('folder.content')], ...tabs.map((each) => [each, t(each)] as const)]}
+            value={view}
             onChange={(next) => router.set({ tab: next, from: '' })}
           />
         )}
@@ -102,7 +101,9 @@ export function FolderDetails({ prefix, revision, isReadOnly, changes, onChanged
           {exporting.status}
         </p>
       )}
-      {isUsage ? (
+      {view === 'history' || view === 'deleted' ? (
+        <FolderHistory key={`${view} ${changes.own}`} hasOnlyDeletes={view === 'deleted'} {...{ prefix, canWrite }} />
+      ) : view === 'usage' ? (
         <UsageView
           key={`${divider} ${from}`}
           query={{ prefix, separator: divider, from: parseKey(from) }}

@@ -1,7 +1,6 @@
 import type { Key } from '@kontiki/transfer';
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import type { AuditLine } from '../../api/audit.js';
 import type { KeyValue } from '../../api/range-response.js';
 import { t } from '../../i18n/index.js';
 import { useSession } from '../../session/session.js';
@@ -9,11 +8,11 @@ import { Choice } from '../../ui/choice.js';
 import { Concealed } from '../../ui/concealed.js';
 import { Loading } from '../../ui/loading.js';
 import { Problem, useTask } from '../../ui/task.js';
-import { Written } from '../../ui/written.js';
 import { containsSecret, isSecretName } from '../../values/secrets.js';
 import { RestoreDialog } from '../actions/restore-dialog.js';
 import { DiffView } from './diff-view.js';
 import { KeyHistory, type Version } from './key-history.js';
+import { AuthorsNote, Origin } from './origin.js';
 import { useAuthors } from './use-authors.js';
 
 const DECODER = new TextDecoder();
@@ -63,12 +62,15 @@ export function HistoryView({ name, current, isReadOnly }: HistoryViewProps): JS
     [name, version, compared],
   );
   // The oldest version was written before the oldest revision that can be read.
-  const readable = ({ revision }: Version): number => Math.max(revision, session.revisions.peek().oldest);
+  // Who looks at a deletion wants the key as it was before.
+  const readable = ({ revision, value }: Version): number =>
+    Math.max(value === undefined ? revision - 1 : revision, session.revisions.peek().oldest);
 
   if (version === undefined) {
     if (reading.error !== undefined) return <Problem error={reading.error} />;
     return isSynced ? <p class="muted">{t('history.none')}</p> : <Loading />;
   }
+  const isDeletion = version.value === undefined;
   const lacksPrevious = index === versions.length - 1 && !version.isCreation;
   return (
     <div class="history">
@@ -100,11 +102,11 @@ export function HistoryView({ name, current, isReadOnly }: HistoryViewProps): JS
           />
           <span class="space" />
           <button type="button" onClick={() => router.set({ rev: String(readable(version)), tab: '' })}>
-            {t('history.visit')}
+            {t(isDeletion ? 'history.visitBefore' : 'history.visit')}
           </button>
-          {!isReadOnly && version.value !== undefined && version.revision !== current?.modRevision && (
+          {!isReadOnly && version.revision !== current?.modRevision && (
             <button type="button" class="primary" onClick={() => setRestored(readable(version))}>
-              {t('history.restore')}
+              {t(isDeletion ? 'history.restoreDeleted' : 'history.restore')}
             </button>
           )}
         </div>
@@ -123,6 +125,7 @@ export function HistoryView({ name, current, isReadOnly }: HistoryViewProps): JS
           )}
         </Concealed>
       </section>
+      <AuthorsNote authors={authors} />
       {restored !== undefined && (
         <RestoreDialog
           selection={[{ key: name }]}
@@ -132,32 +135,5 @@ export function HistoryView({ name, current, isReadOnly }: HistoryViewProps): JS
         />
       )}
     </div>
-  );
-}
-
-interface OriginProps {
-  readonly revision: number;
-  readonly authors: ReadonlyMap<number, AuditLine | undefined>;
-}
-
-/** When and by whom a version was written. */
-function Origin({ revision, authors }: OriginProps): JSX.Element {
-  const line = authors.get(revision);
-  if (line === undefined) {
-    return (
-      <>
-        <Written revision={revision} />
-        {authors.has(revision) && <span class="muted written">{t('history.authorUnknown')}</span>}
-      </>
-    );
-  }
-  const { user, from = '' } = line;
-  return (
-    <>
-      <Written revision={revision} />
-      <span class="written" title={from}>
-        {user ? t('history.author', { user }) : t('history.anonymous', { from })}
-      </span>
-    </>
   );
 }

@@ -7,6 +7,7 @@ import { useSession } from '../../session/session.js';
 import { Choice } from '../../ui/choice.js';
 import { Filter } from '../../ui/filter.js';
 import { Problem, useTask } from '../../ui/task.js';
+import { withoutWildcards } from '../../values/search-words.js';
 import { OwnKeys } from '../access/own-keys.js';
 import { KeySearch, type SearchPage } from './key-search.js';
 import { KeyTree, type ListFolder, type TreeRow } from './key-tree.js';
@@ -159,7 +160,13 @@ function Results({ revision, prefix, find, inValues, selected, onSelect }: Resul
   const [isStopped, setStopped] = useState(false);
   const search = useMemo(() => {
     const read = async (from: Key): Promise<SearchPage> => {
-      const { entries, ...page } = await keys.list({ prefix, from, find: parseKey(find), inValues, revision });
+      const { entries, ...page } = await keys.list({
+        prefix,
+        from,
+        find: parseKey(withoutWildcards(find)),
+        inValues,
+        revision,
+      });
       return { ...page, matches: entries.flatMap((entry) => ('key' in entry ? [entry.key] : [])) };
     };
     return new KeySearch(read, prefix);

@@ -52,15 +52,16 @@ export function KeysPage(): JSX.Element {
   const isFound = tab === 'found' && find !== '';
   const hasSelection = isFound || key !== '' || folder !== undefined || created !== undefined;
   const back = (): void => router.set(selecting());
-  const all = selecting({ folder: '' });
-  const menu = [
-    { label: t('folder.everything'), onSelect: () => router.set(all) },
-    { label: t('usage.title'), onSelect: () => router.set({ ...all, tab: 'usage', rev: '' }) },
-    ...(isReadOnly ? [] : [{ label: t('import.title'), onSelect: () => setImporting(true) }]),
-  ];
   // A user with a single prefix begins there.
   const [own = '', other] = rights.value.canRead('', '\0') ? [] : rights.value.readablePrefixes;
   const home = parseKey(prefix) || (other === undefined ? own : '');
+  const all = selecting({ folder: '' });
+  const menu = [
+    { label: t('folder.everything'), onSelect: () => router.set(all) },
+    { label: t('deleted'), onSelect: () => router.set({ ...selecting({ folder: home }), tab: 'deleted', rev: '' }) },
+    { label: t('usage.title'), onSelect: () => router.set({ ...all, tab: 'usage', rev: '' }) },
+    ...(isReadOnly ? [] : [{ label: t('import.title'), onSelect: () => setImporting(true) }]),
+  ];
   const shownFolder = folder === undefined ? home : folder === NO_PREFIX ? '' : parseKey(folder);
   /** In the folder that is shown, if the user may write there. */
   const create = (): void => {
@@ -125,7 +126,7 @@ export function KeysPage(): JSX.Element {
             inValues={values !== ''}
             {...{ find, revision, isReadOnly, changes }}
           />
-        ) : folder === undefined && isEmpty === true && revision === undefined ? (
+        ) : folder === undefined && isEmpty === true && revision === undefined && !tab ? (
           <FirstSteps onChanged={onChanged} />
         ) : (
           (folder !== undefined || isEmpty !== undefined) && (

@@ -24,10 +24,13 @@ interface EntryLinkProps {
   readonly children: ComponentChildren;
 }
 
-/** Selects a key or a folder. Who looks at the usage of a folder sees that of the next one. */
+/** Selects a key or a folder. Who looks at the usage or the history of a folder sees that of the next one. */
 export function EntryLink({ entry, from = '', children }: EntryLinkProps): JSX.Element {
   const { params } = useSession().router.route.value;
-  const kept = params['tab'] === 'usage' && 'folder' in entry && { tab: 'usage', from: showKey(from) };
+  const { tab = '' } = params;
+  const kept = ['usage', 'history', 'deleted'].includes(tab) &&
+    !params['key'] &&
+    'folder' in entry && { tab, from: showKey(from) };
   return <a href={formatRoute({ page: 'keys', params: { ...params, ...selecting(entry), ...kept } })}>{children}</a>;
 }
 

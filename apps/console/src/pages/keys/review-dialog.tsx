@@ -1,11 +1,15 @@
 import type { Key } from '@kontiki/transfer';
 import type { JSX } from 'preact';
-import { useLayoutEffect } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { t } from '../../i18n/index.js';
+import { Check } from '../../ui/check.js';
 import { Dialog } from '../../ui/dialog.js';
+import { detectFormat } from '../../values/formats.js';
 import { keyLabel } from '../../values/key-label.js';
 import { DiffView } from './diff-view.js';
 import type { SyntaxProblem } from './problems.js';
+
+const LINE_FEED = 0x0a;
 
 export interface Review {
   readonly name: Key;
@@ -25,6 +29,9 @@ export function ReviewDialog({
   onSave,
   onClose,
 }: Review & { readonly onClose: () => void }): JSX.Element {
+  // Indenting both values would hide that line breaks are added or removed. In a single line it makes a change readable.
+  const [isJsonAsStored, setJsonAsStored] = useState([before, after].some((value) => value?.includes(LINE_FEED)));
+  const isJson = useMemo(() => before !== undefined && detectFormat(name, after) === 'json', [name, before, after]);
   useLayoutEffect(() => {
     // The browser would offer to save the page.
     const ignoreSave = (event: KeyboardEvent): void => {
@@ -45,7 +52,7 @@ export function ReviewDialog({
         <strong class="key-name">{keyLabel(name)}</strong>
       </p>
       <div class="review">
-        <DiffView name={name} before={before} after={after} />
+        <DiffView name={name} before={before} after={after} isJsonAsStored={isJsonAsStored} />
       </div>
       {problem !== undefined && (
         <p class="problem" role="alert">
@@ -59,6 +66,13 @@ export function ReviewDialog({
         <button type="button" onClick={onClose}>
           {t('review.back')}
         </button>
+        {isJson && (
+          <Check
+            label={t('review.asStored', { before: before!.length, after: after.length })}
+            isOn={isJsonAsStored}
+            onChange={setJsonAsStored}
+          />
+        )}
       </div>
     </Dialog>
   );

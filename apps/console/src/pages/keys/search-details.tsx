@@ -1,6 +1,7 @@
 import { type Key, parseKey } from '@kontiki/transfer';
 import type { JSX } from 'preact';
 import { t } from '../../i18n/index.js';
+import { withoutWildcards } from '../../values/search-words.js';
 import { FolderTable } from './folder-table.js';
 import type { Changes } from './use-changes.js';
 
@@ -22,7 +23,7 @@ export function SearchDetails({ find, inValues, changes, ...table }: SearchDetai
       <FolderTable
         {...table}
         separator=""
-        search={{ find: parseKey(find), inValues }}
+        search={{ find: parseKey(withoutWildcards(find)), inValues }}
         changes={{ own: changes.own, noticed: 0 }}
       />
     </article>

@@ -4,6 +4,7 @@ import { t } from '../../i18n/index.js';
 import { useSession } from '../../session/session.js';
 import { Problem, useTask } from '../../ui/task.js';
 import { Written } from '../../ui/written.js';
+import { revisionOf } from './revision-of.js';
 
 /** Time without a movement of the slider after which its revision is read. */
 const SETTLE_MS = 120;
@@ -25,6 +26,19 @@ export function TimeBar({ revision }: { readonly revision: number | undefined })
     }, SETTLE_MS);
     return () => clearTimeout(timer);
   }, [moved, bounds, session]);
+
+  const goTo = (event: Event): void => {
+    event.preventDefault();
+    const field = (event.currentTarget as HTMLFormElement).querySelector('input')!;
+    void task.run(async () => {
+      const known = await session.readRevisions();
+      const found = revisionOf(field.value, known, new Date());
+      if (typeof found === 'string')
+        throw new Error(t(found, { revision: found === 'time.future' ? known.newest : known.oldest }));
+      session.router.set({ rev: String(found) });
+      field.value = '';
+    });
+  };
 
   const isNow = revision === undefined && moved === undefined;
   const shown = moved ?? revision ?? bounds.newest;
@@ -48,6 +62,16 @@ export function TimeBar({ revision }: { readonly revision: number | undefined })
           onInput={(event) => setMoved(Number(event.currentTarget.value))}
         />
       </label>
+      <form onSubmit={goTo}>
+        <input
+          class="go-to"
+          required
+          aria-label={t('time.goTo')}
+          placeholder={t('time.goTo')}
+          title={t('time.invalid')}
+          autocomplete="off"
+        />
+      </form>
       {revision !== undefined && (
         <button type="button" onClick={() => session.router.set({ rev: '' })}>
           {t('time.back')}

@@ -2,7 +2,8 @@ import type { Key } from '@kontiki/transfer';
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { KeyValue } from '../../api/range-response.js';
-import { t } from '../../i18n/index.js';
+import { language, t } from '../../i18n/index.js';
+import { EDITOR_PHRASES } from '../../i18n/zh/editor.js';
 import { useSession } from '../../session/session.js';
 import { Problem, useTask } from '../../ui/task.js';
 import { type Draft, draftAs, drafts } from '../../values/drafts.js';
@@ -193,6 +194,7 @@ function CodeEditor({ text, format, hasFocus, onChange, onSave }: CodeEditorProp
         text,
         format,
         label: t('value'),
+        phrases: language.value === 'zh' ? EDITOR_PHRASES : {},
         hasFocus,
         onChange: (next) => callbacks.current.onChange(next),
         onSave: () => callbacks.current.onSave(),

@@ -1,5 +1,3 @@
-import type { Gateway } from './gateway.js';
-
 /** A call in the audit log. */
 export interface AuditLine {
   readonly number: number;
@@ -40,7 +38,12 @@ export interface MemberSearch extends AuditPage {
   readonly lines: readonly AuditLine[];
 }
 
-type Source = Pick<Gateway, 'file'>;
+/** The endpoints of a member below `/console/`. */
+export interface ConsoleFiles {
+  /** Must return the parsed JSON, and reject unless the member has answered with it. */
+  file<Content>(name: string, signal?: AbortSignal): Promise<Content>;
+}
+
 type Query = Readonly<Record<'text' | 'since' | 'before' | 'logins', string>> | { readonly revisions: string };
 
 /** One step of a search ends at either limit. */
@@ -48,16 +51,16 @@ const MAX_PAGES = 32;
 const ENOUGH_LINES = 200;
 
 /** A search for each member, before its first step. */
-export async function startSearches(source: Source, signal: AbortSignal): Promise<readonly MemberSearch[]> {
+export async function startSearches(source: ConsoleFiles, signal: AbortSignal): Promise<readonly MemberSearch[]> {
   const members = await source.file<Readonly<Record<string, { readonly name: string }>>>('members.json', signal);
   return Object.entries(members)
     .map(([id, { name }]) => ({ id, name: name || id, lines: [], next: '' }))
     .sort((a, b) => a.name.localeCompare(b.name));
 }
 
-/** Searches older lines of a member. After a problem, it tries the same lines again. @throws GatewayError */
+/** Searches older lines of a member. After a problem, it tries the same lines again. @throws the errors of the source */
 export async function continueSearch(
-  source: Source,
+  source: ConsoleFiles,
   start: MemberSearch,
   query: Query,
   signal: AbortSignal,
@@ -79,15 +82,23 @@ export async function continueSearch(
   return search;
 }
 
-/** The calls that made these revisions, as far as exactly one is known. */
+export interface Authors {
+  /** The calls that made the revisions, as far as exactly one is known. */
+  readonly lines: readonly AuditLine[];
+  /** Whether a member keeps no audit log. */
+  readonly lacksLog: boolean;
+}
+
+/** Searches the audit logs of all members for revisions. */
 export async function readAuthors(
-  source: Source,
+  source: ConsoleFiles,
   revisions: readonly number[],
   signal: AbortSignal,
-): Promise<readonly AuditLine[]> {
+): Promise<Authors> {
   const query = { revisions: revisions.join() };
   const started = await startSearches(source, signal);
   const searches = await Promise.all(started.map((each) => continueSearch(source, each, query, signal)));
   const all = searches.flatMap(({ lines }) => lines);
-  return all.filter((line) => !all.some((other) => other !== line && other.revision === line.revision));
+  const lines = all.filter((line) => !all.some((other) => other !== line && other.revision === line.revision));
+  return { lines, lacksLog: searches.some(({ problem }) => problem === 'off') };
 }

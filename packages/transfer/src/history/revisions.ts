@@ -52,3 +52,12 @@ function sampledTimeOf({ times }: Revisions, revision: number): WrittenTime | un
   const time = { date: new Date(seconds * 1000), isUpperBound: at === 0 || earliest === 0 };
   return earliest ? { ...time, earliest: new Date(earliest * 1000) } : time;
 }
+
+/**
+ * The last revision that is known to have been written by a time. It may lack the writes of the seconds before.
+ *
+ * @returns `undefined` if the member knows no revision of that time
+ */
+export function revisionAt({ times }: Revisions, date: Date): number | undefined {
+  return times.findLast(([, seconds]) => seconds * 1000 <= date.getTime())?.[0];
+}
