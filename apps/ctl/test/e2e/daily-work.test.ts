@@ -274,6 +274,100 @@ describe('du', () => {
   });
 });
 
+describe('history and kv restore', () => {
+  /** The lines of a history, without revision and time. */
+  const changesOf = ({ stdout }: Ran): string[] =>
+    stdout
+      .trim()
+      .split('\n')
+      .map((line) => line.replace(/^\d+ {2}.*? {2}/, ''));
+  const revisionOf = async (line: string): Promise<number> => Number.parseInt((await ctl(line)).stdout, 10);
+
+  it('bring back a deleted folder after many other writes', async () => {
+    await ctl('put shop/colour', { stdin: 'blue\n\x1b[2J' });
+    await ctl('del --prefix shop/');
+    const other = { method: 'POST', body: JSON.stringify({ key: btoa('other') }) };
+    for (let i = 0; i < 15; i++)
+      await Promise.all(
+        Array.from({ length: 100 }, () =>
+          fetch(`${server.clientUrl}/v3/kv/put`, other).then((response) => response.text()),
+        ),
+      );
+    const listed = await ctl('history --prefix shop/', TERMINAL);
+    expect(changesOf(listed)).toEqual([
+      'DELETE  shop/colour',
+      'PUT     shop/colour  "blue\\x0a\\x1b[2J"',
+      'There are no earlier changes.',
+    ]);
+    expect([listed.stdout, listed.stderr]).toEqual([
+      expect.stringMatching(/^\d+ {2}~\d{4}-/),
+      expect.stringContaining('--audit-log'),
+    ]);
+    const deleted = Number.parseInt(listed.stdout, 10);
+    expect((await ctl(`kv restore --prefix shop/ --rev ${deleted}`, TERMINAL)).stderr).toContain(
+      `--rev ${deleted - 1}`,
+    );
+    const restore = `kv restore --prefix shop/ --rev ${deleted - 1}`;
+    expect([(await ctl(restore)).stdout, await stored('shop/colour')]).toEqual([
+      expect.stringMatching(/^\+ shop.colour\n.*--apply\n$/s),
+      '',
+    ]);
+    expect([(await ctl(`${restore} --apply`)).code, await stored('shop/colour')]).toEqual([0, 'blue\n\x1b[2J']);
+    expect(changesOf(await ctl('history other')).slice(49)).toEqual([
+      'PUT     other  ""',
+      expect.stringContaining('--limit 0'),
+    ]);
+    expect(
+      (await ctl('history other --limit 0 -w json')).stdout
+        .trim()
+        .split('\n')
+        .map((line) => JSON.parse(line)),
+    ).toHaveLength(1500);
+  });
+
+  it('list every key of a large revision', async () => {
+    await putAll(Object.keys(numbered('wide/', 1200)));
+    await ctl('del --prefix wide/');
+    expect(new Set(changesOf(await ctl('history --prefix wide/ --limit 0'))).size).toBe(2401);
+  });
+
+  it('need a flag to delete newer keys, and to create leased ones', async () => {
+    const grant = async (): Promise<string> => (await ctl('lease grant 500')).stdout.split(' ')[1]!;
+    const [alive, ended] = [await grant(), await grant()];
+    for (const line of [`put job/lock a --lease ${alive}`, `put job/session b --lease ${ended}`]) await ctl(line);
+    const restore = `kv restore --prefix job/ --apply --rev ${await revisionOf('history job/session')}`;
+    for (const line of ['del job/lock', `lease revoke ${ended}`, 'put job/newer c']) await ctl(line);
+    const values = (): Promise<string[]> =>
+      Promise.all(['lock', 'session', 'newer'].map((name) => stored(`job/${name}`)));
+    const flags = (await ctl(restore)).stdout.match(/--[a-z-]+/g)!;
+    expect([flags.length, await values()]).toEqual([3, ['', '', 'c']]);
+    await ctl(`${restore} ${flags.join(' ')}`);
+    expect(await values()).toEqual(['a', 'b', '']);
+    expect((await ctl(`lease timetolive ${alive} --keys`)).stdout).toContain('[job/lock]');
+  });
+
+  it('say where the history ends, and restore the value that a compaction has kept', async () => {
+    for (const line of ['put kept old', 'put other v']) await ctl(line);
+    const compacted = await revisionOf('history other');
+    for (const line of [`compaction ${compacted}`, 'put kept new']) await ctl(line);
+    const [, old, end, remedy] = changesOf(await ctl('history kept'));
+    expect([old, end]).toEqual(['PUT     kept  "old"', expect.stringContaining(`begins at revision ${compacted}`)]);
+    expect(await ctl(`kv restore kept --rev ${compacted - 1}`)).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('compacted'),
+    });
+    await ctl(`kv restore kept --apply ${/--rev \d+/.exec(remedy!)![0]}`);
+    expect(await stored('kept')).toBe('old');
+  });
+
+  it.each(['history', 'history a b', 'history a --limit=-1', 'kv restore a', 'kv restore --rev 2'])(
+    'refuse "%s"',
+    async (line) => {
+      expect((await ctl(line)).code).toBe(128);
+    },
+  );
+});
+
 describe('with authentication', () => {
   beforeAll(async () => {
     const users = ['user add root:a', 'user grant-role root root', 'user add ann:b', 'role add app'];
@@ -284,6 +378,16 @@ describe('with authentication', () => {
   it('names --user on a terminal only', async () => {
     expect((await ctl('get a', TERMINAL)).stderr).toMatch(/user name is empty\nHint: .*--user/);
     expect((await ctl('get a')).stderr).toBe('Error: etcdserver: user name is empty\n');
+  });
+
+  it('lists the history of the keys that the user may read, and no others', async () => {
+    for (const line of ['put a/own v', 'del a/own']) await ctl(`--user ann:b ${line}`);
+    expect(await ctl('--user ann:b history a/own', TERMINAL)).toMatchObject({
+      stdout: expect.stringMatching(/~.*DELETE/),
+      stderr: expect.stringContaining('role root'),
+    });
+    expect((await ctl('--user root:a history a/own', TERMINAL)).stderr).toContain('--audit-log');
+    expect(await ctl('--user ann:b history --prefix shop/')).toMatchObject({ code: 1, stdout: '' });
   });
 
   it('keeps the prompt for a password out of an export', async () => {

@@ -25,6 +25,13 @@ key of its holder.
 
 The exit code is 1 if a member does not answer. The clients of the others are printed nevertheless.
 `;
+const HISTORY_DESCRIPTION = `
+Prints a line for each change since the last compaction: its revision, time, type and key, the start of the value, and
+the author. To undo a change, give the revision before it to "kv restore".
+
+A time with ~ is an estimate. Times need a member whose web console is on. Authors also need --audit-log on the members,
+and with authentication a password login with the role root.
+`;
 const DOCTOR_DESCRIPTION = `
 Asks the endpoints and all members that they list, and prints what is wrong, most urgent first, with the evidence and
 the remedy. It changes nothing, works with etcd and without a quorum, and says what it could not check. Name all
@@ -78,6 +85,21 @@ export const exploreCommands: readonly Command[] = [
     isAddition: true,
     flags: [{ name: 'limit', type: 'int', initial: 10, usage: 'watches and leases to print for each client (0: all)' }],
     load: async () => (await import('./clients.js')).clients,
+  },
+  {
+    use: 'history <key>',
+    takesKey: true,
+    summary: 'Lists the changes of a key or a prefix, newest first, including deletes',
+    description: HISTORY_DESCRIPTION,
+    examples: 'kontikictl history app/colour\nkontikictl history --prefix app/ --limit 200',
+    group,
+    isAddition: true,
+    flags: [
+      { name: 'limit', type: 'int', initial: 50, usage: 'maximum number of changes (0: all)' },
+      { name: 'prefix', type: 'bool', usage: 'list the changes of all keys that begin with <key>' },
+    ],
+    endsWithOutput: true,
+    load: async () => (await import('./history.js')).history,
   },
   {
     use: 'diff <revision> [revision]',

@@ -1,5 +1,6 @@
 import { EXPORT_FORMATS, FILE_FORMATS } from '@kontiki/transfer/formats';
 import type { Command } from '../../command-line/command.js';
+import type { Flag } from '../../command-line/flag.js';
 import { GROUPS } from '../groups.js';
 
 const EXPORT_DESCRIPTION = `
@@ -17,9 +18,24 @@ The whole file is checked before the first write. Keys that already have the rig
 command resumes an interrupted import. No key is deleted.
 `;
 
+const RESTORE_DESCRIPTION = `
+Gives a key, or all keys with a prefix, the values that they had at a revision. To undo a change, find its revision with
+"history", and restore the revision before it. Without --apply, the command only prints its plan.
+
+Keys that were created later are kept. A deleted key that had a lease is left out, because a restored lock would block
+others. A key that exists keeps its present lease. Repeating the command resumes an interrupted restore.
+`;
+
+const onConflict = (action: string): Flag => ({
+  name: 'on-conflict',
+  type: 'string',
+  choices: ['stop', 'skip', 'overwrite'],
+  usage: `for keys that others change during the ${action}: stop (default), skip, overwrite`,
+});
+
 export const kvCommand: Command = {
   use: 'kv <subcommand>',
-  summary: 'Exports keys to a file, and imports them',
+  summary: 'Exports keys to a file, imports them, and restores earlier values',
   group: GROUPS.additions,
   isAddition: true,
   commands: [
@@ -54,12 +70,7 @@ export const kvCommand: Command = {
           choices: FILE_FORMATS,
           usage: `input format: ${FILE_FORMATS.join(', ')}`,
         },
-        {
-          name: 'on-conflict',
-          type: 'string',
-          choices: ['stop', 'skip', 'overwrite'],
-          usage: 'for keys that others change during the import: stop (default), skip, overwrite',
-        },
+        onConflict('import'),
         { name: 'prefix', type: 'string', takesKey: true, usage: 'prefix to add to each key' },
         {
           name: 'profile',
@@ -76,6 +87,31 @@ export const kvCommand: Command = {
         },
       ],
       load: async () => (await import('./import.js')).importCommand,
+    },
+    {
+      use: 'restore <key>',
+      summary: 'Brings a key or a prefix back to an earlier revision',
+      description: RESTORE_DESCRIPTION,
+      examples: 'kontikictl kv restore app/colour --rev 41\nkontikictl kv restore --prefix app/ --rev 41 --apply',
+      takesKey: true,
+      flags: [
+        { name: 'apply', type: 'bool', usage: 'write the changes' },
+        { name: 'delete-newer', type: 'bool', usage: 'delete the keys that did not exist at the revision' },
+        onConflict('restore'),
+        { name: 'prefix', type: 'bool', usage: 'restore all keys that begin with <key>' },
+        {
+          name: 'recreate-expired',
+          type: 'bool',
+          usage: 'create deleted keys whose lease has ended; they never expire',
+        },
+        {
+          name: 'recreate-leased',
+          type: 'bool',
+          usage: 'create deleted keys whose lease still exists, with that lease',
+        },
+        { name: 'rev', type: 'int', usage: 'the revision to go back to (required)' },
+      ],
+      load: async () => (await import('./restore.js')).restore,
     },
   ],
 };

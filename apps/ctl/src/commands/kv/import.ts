@@ -1,10 +1,8 @@
 import { stat } from 'node:fs/promises';
-import { fromLatin1, toLatin1 } from '@kontiki/std';
+import { toLatin1 } from '@kontiki/std';
 import { readSmallFile } from '@kontiki/std/node';
 import {
   type ActionOptions,
-  type Change,
-  type ComparedPlan,
   checkFileSize,
   FILE_FORMATS,
   MAX_FILE_BYTES,
@@ -14,8 +12,8 @@ import {
   TransferError,
 } from '@kontiki/transfer';
 import type { Run } from '../../command-line/command.js';
-import { toBytes, toText } from '../../formats/text.js';
-import { markedLines } from '../../printers/marked-lines.js';
+import { toBytes } from '../../formats/text.js';
+import { printChanges } from '../../printers/planned-changes.js';
 import { badArguments, Exit, ExitCode } from '../../process/exit.js';
 import type { Host } from '../../process/host.js';
 import { interruption } from '../../process/interruption.js';
@@ -33,7 +31,7 @@ export const importCommand: Run = async (invocation) => {
   const format = FILE_FORMATS.find((each) => each === flags.text('format'));
   if (flags.isSet('format') && format === undefined)
     throw badArguments(`--format is one of ${FILE_FORMATS.join(', ')}`);
-  const onConflict = onConflictOf(flags);
+  const onConflict = onConflictOf(flags, flags.isOn('skip-existing'));
   const status = new StatusLine(host);
   const onProgress: ActionOptions['onProgress'] = (step, done, total) =>
     status.show(`${step}: ${done} of ${total} keys`);
@@ -58,7 +56,7 @@ export const importCommand: Run = async (invocation) => {
     const plan = await planImport(store, entries, { onProgress, skipsExisting }).catch(refuse);
     status.close();
     const { counts } = plan;
-    if (flags.isOn('dry-run')) await printChanges(plan, host, skipsExisting);
+    if (flags.isOn('dry-run')) await printChanges(plan.changes, host, skipsExisting);
     const changed = skipsExisting ? 'different and skipped' : 'changed';
     host.stdout.write(`${counts.new} new, ${counts.changed} ${changed}, ${counts.equal} equal\n`);
     if (flags.isOn('dry-run')) return host.stdout.write('Nothing was written: this is a dry run\n');
@@ -87,23 +85,4 @@ function refusalOf(error: unknown, file: string): unknown {
   const source = error instanceof CallError ? '' : `${file === '-' ? 'standard input' : file}: `;
   const message = error.message.replace(/choose the (format|profile)(?: of the file$)?/, 'add --$1');
   return new Exit(ExitCode.Error, `${source}${message}\nNothing was written`, { cause: error });
-}
-
-const SIGNS = { new: '+', changed: '~', equal: '=', deleted: '-' } as const;
-
-/** As `diff` prints changes. */
-async function printChanges({ changes }: ComparedPlan, { stdout }: Host, skipsExisting: boolean): Promise<void> {
-  const textOf = (bytes: string): string => toText(fromLatin1(bytes));
-  const oldLines = ({ before }: Change): string => {
-    if (before === undefined) return '';
-    const rest = before.length - before.start.length;
-    return `${markedLines('-', textOf(before.start))}${rest > 0 ? `  … ${rest} more bytes\n` : ''}`;
-  };
-  for (const [i, change] of changes.entries()) {
-    if (skipsExisting && change.kind === 'equal') continue;
-    const sign = skipsExisting && change.kind === 'changed' ? '!' : SIGNS[change.kind];
-    const lines = markedLines(change.kind === 'equal' ? '=' : '+', textOf(change.value ?? ''));
-    stdout.write(`${sign} ${textOf(change.key)}\n${oldLines(change)}${lines}`);
-    if (i % 1000 === 0) await stdout.flushed();
-  }
 }

@@ -20,8 +20,7 @@ const MAX_ROUNDS = 100;
 const MAX_NAMED_KEYS = 100;
 
 /** @throws Exit */
-export function onConflictOf(flags: Flags): OnConflict {
-  const skipsExisting = flags.isOn('skip-existing');
+export function onConflictOf(flags: Flags, skipsExisting = false): OnConflict {
   const choice = ON_CONFLICT.find((each) => each === (flags.text('on-conflict') || (skipsExisting ? 'skip' : 'stop')));
   if (choice === undefined) throw badArguments(`--on-conflict is one of ${ON_CONFLICT.join(', ')}`);
   if (skipsExisting && choice === 'overwrite')
@@ -46,8 +45,12 @@ export async function writePlan(
   return report;
 }
 
-/** Says what was and was not written. @throws Exit unless the import is complete */
-export function printReport(report: Report, { stdout, stderr }: Pick<Host, 'stdout' | 'stderr'>): void {
+/** Says what was and was not written. @throws Exit unless the action is complete */
+export function printReport(
+  report: Report,
+  { stdout, stderr }: Pick<Host, 'stdout' | 'stderr'>,
+  action: 'import' | 'restore' = 'import',
+): void {
   const { ending, done, total, unknown, changed, changedSince } = report;
   const list = (title: string, keys: readonly Key[]): void => {
     if (keys.length === 0) return;
@@ -72,7 +75,7 @@ export function printReport(report: Report, { stdout, stderr }: Pick<Host, 'stdo
     complete: 'the response to a write was lost: check the keys above',
     changed: 'keys have changed meanwhile: --on-conflict=skip goes on without them, and overwrite with them',
   }[ending];
-  const next = ending === 'changed' || ending === 'complete' ? '' : '. The same command continues the import';
+  const next = ending === 'changed' || ending === 'complete' ? '' : `. The same command continues the ${action}`;
   const state =
     done + unknown === 0 ? 'Nothing was written' : `${done} of ${total} keys were written${uncertain}${next}`;
   throw new Exit(ending === 'stopped' ? ExitCode.Interrupted : ExitCode.Error, `${cause}\n${state}`, {

@@ -1,0 +1,70 @@
+import { CompactedError, type KeyChange } from '@kontiki/transfer';
+import type { Run } from '../../command-line/command.js';
+import { historyJson, historyLine } from '../../printers/history-lines.js';
+import { badArguments, Exit, ExitCode } from '../../process/exit.js';
+import { readChanges } from '../../session/key-history.js';
+import { openOrigins } from '../../session/origins.js';
+import { keyOrPrefix } from '../key-or-prefix.js';
+import { exitWith, withSession } from '../with-session.js';
+
+/** The authors of a page are searched together. It ends at either limit. */
+const PAGE_REVISIONS = 200;
+const PAGE_CHANGES = 10_000;
+const MISSING = {
+  console: 'Times and authors need a member whose web console is on (--console=on).',
+  permission:
+    'The audit log could not be read. Authors need --user with the role root, and no certificate with a common name.',
+  'audit-log': 'Authors are recorded only by members that run with --audit-log.',
+} as const;
+
+export const history: Run = async (invocation) => {
+  const { flags, host } = invocation;
+  const target = keyOrPrefix(invocation);
+  if (flags.number('limit') < 0) throw badArguments('--limit is a number of changes, or 0 for all');
+  const limit = flags.number('limit') || Number.POSITIVE_INFINITY;
+  await withSession(invocation, async ({ session, limited }) => {
+    const format = flags.text('write-out');
+    if (format !== 'simple' && format !== 'json') throw badArguments(`history prints simple or json, not ${format}`);
+    const changes = readChanges(session, target, limited);
+    const read = (): ReturnType<typeof changes.next> => changes.next().catch(exitForRead);
+    let next = await read();
+    const origins = await openOrigins(session, limited.timeoutMs);
+    let count = 0;
+    let last: KeyChange | undefined;
+    while (!next.done && count < limit) {
+      const page: KeyChange[] = [];
+      const revisions = new Set<number>();
+      while (!next.done && count < limit && page.length < PAGE_CHANGES && revisions.size < PAGE_REVISIONS) {
+        page.push(next.value);
+        revisions.add(next.value.revision);
+        count++;
+        next = await read();
+      }
+      const known = await origins.read([...revisions]);
+      const lineOf = format === 'json' ? historyJson : historyLine;
+      host.stdout.write(page.map((change) => `${lineOf(change, known.get(change.revision))}\n`).join(''));
+      await host.stdout.flushed();
+      last = page.at(-1);
+    }
+    await changes.return(0);
+    const say = (text: string): void => (format === 'json' ? host.stderr : host.stdout).write(`${text}\n`);
+    if (!next.done) say('There are more changes: --limit 0 lists all.');
+    else if (next.value === 1) say(count === 0 ? 'There are no changes.' : 'There are no earlier changes.');
+    else say(`The history begins at revision ${next.value}: earlier changes are compacted.`);
+    if (next.done && last !== undefined && last.revision < next.value)
+      say(`To read or restore the value of revision ${last.revision}, use --rev ${next.value}.`);
+    if (!host.stderr.isTerminal) return;
+    if (count === 0 && 'key' in target) host.stderr.write('For the keys in a folder, add --prefix.\n');
+    if (count === 0) return;
+    if (origins.missing !== undefined) host.stderr.write(`${MISSING[origins.missing]}\n`);
+    const restore = `${host.name} kv restore ${'key' in target ? 'KEY' : '--prefix PREFIX'} --rev REVISION`;
+    host.stderr.write(`To undo a change, restore the revision before it: ${restore}\n`);
+  });
+};
+
+function exitForRead(cause: unknown): never {
+  if (!(cause instanceof CompactedError)) return exitWith()(cause);
+  throw new Exit(ExitCode.Error, `a compaction has interrupted the list: ${cause.message}. Repeat the command`, {
+    cause,
+  });
+}

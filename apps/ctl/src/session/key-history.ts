@@ -1,0 +1,40 @@
+import { rpc } from '@kontiki/proto';
+import { fromLatin1 } from '@kontiki/std';
+import { systemClock } from '@kontiki/std/node';
+import { changesIn, type KeyChange, rangeOf, readHistory, type Selected } from '@kontiki/transfer';
+import { changeOf, replayOf } from './replay.js';
+import type { CallOptions, Session } from './session.js';
+
+/** A revision with more changes is watched again, so that they need not be held. */
+const MAX_HELD_KEYS = 1000;
+
+/**
+ * Yields the changes of a key or a folder, newest first. Those of a key end with the version that a compaction has kept.
+ *
+ * @returns the revision at which the history begins
+ * @throws CallError; CompactedError if a compaction removes a revision while it is read
+ */
+export async function* readChanges(
+  session: Session,
+  target: Selected,
+  limits: CallOptions,
+): AsyncGenerator<KeyChange, number, undefined> {
+  const range = rangeOf(target);
+  const read = (options: object): Promise<rpc.RangeResponse> => {
+    const request = { key: fromLatin1(range.from || '\0'), rangeEnd: fromLatin1(range.end), ...options };
+    return session.call(rpc.KVDefinition.methods.range, request, limits);
+  };
+  const replay = replayOf(session, systemClock);
+  const { header } = await read({ countOnly: true });
+  const history = readHistory(replay, range, { newest: header!.revision, maxKeys: MAX_HELD_KEYS });
+  let earliest = Number.POSITIVE_INFINITY;
+  let next = await history.next();
+  for (; !next.done; next = await history.next()) {
+    const { revision, changes } = next.value;
+    yield* changes.length < MAX_HELD_KEYS ? changes : changesIn(replay, range, { first: revision, last: revision });
+    earliest = revision;
+  }
+  const [kept] = 'key' in target && next.value > 1 ? (await read({ revision: next.value })).kvs : [];
+  if (kept !== undefined && kept.modRevision < earliest) yield changeOf(kept);
+  return next.value;
+}
