@@ -185,6 +185,7 @@ function Proclaimed({ name, value }: { readonly name: Key; readonly value: Uint8
 }
 
 function QueueTable({ queue: { name, contenders } }: { readonly queue: Queue }): JSX.Element {
+  const { rights } = useSession();
   // Candidates of elections have one, and it says who they are. Locks have none.
   const hasValues = contenders.some(({ value }) => value.length > 0);
   const [page, pager] = usePages(
@@ -233,6 +234,11 @@ function QueueTable({ queue: { name, contenders } }: { readonly queue: Queue }):
         </tbody>
       </table>
       {pager}
+      {rights.value.isRoot && (
+        <a href={formatRoute({ page: 'live', params: { tab: 'clients', of: `${showKey(name)}/` } })}>
+          {t('clients.holder')}
+        </a>
+      )}
     </Scroller>
   );
 }

@@ -2,13 +2,14 @@ import type { JSX } from 'preact';
 import { t } from '../../i18n/index.js';
 import { useSession } from '../../session/session.js';
 import { Choice } from '../../ui/choice.js';
+import { Clients } from './clients.js';
 import { Events } from './events.js';
 import { Leases } from './leases.js';
 
-/** What happens now: events, or leases with the locks and elections that depend on them. */
+/** What happens now: events, leases with the locks and elections that depend on them, or who is connected. */
 export function LivePage(): JSX.Element {
   const { router } = useSession();
-  const tab = router.route.value.params['tab'] === 'leases' ? 'leases' : 'events';
+  const tab = (['leases', 'clients'] as const).find((each) => each === router.route.value.params['tab']) ?? 'events';
   return (
     <div class="page">
       <Choice
@@ -16,11 +17,12 @@ export function LivePage(): JSX.Element {
         options={[
           ['events', t('events')],
           ['leases', t('leases.tab')],
+          ['clients', t('clients')],
         ]}
         value={tab}
         onChange={(next) => router.set({ tab: next === 'events' ? '' : next })}
       />
-      {tab === 'events' ? <Events /> : <Leases />}
+      {tab === 'events' ? <Events /> : tab === 'leases' ? <Leases /> : <Clients />}
     </div>
   );
 }
