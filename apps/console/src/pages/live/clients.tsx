@@ -81,7 +81,7 @@ function MemberClients({ member }: { readonly member: ClientsReport['members'][n
             <thead>
               <tr>
                 {(['address', 'user', 'agent', 'since', 'watches', 'leases'] as const).map((column) => (
-                  <th key={column} scope="col">
+                  <th key={column} scope="col" class={column === 'agent' || column === 'since' ? 'if-wide' : undefined}>
                     {t(`clients.${column}`)}
                   </th>
                 ))}
@@ -107,10 +107,10 @@ function ClientRow({ client }: { readonly client: ListedClient }): JSX.Element {
     <tr>
       <td class="id">{addressOf(client)}</td>
       <td>{[...users].filter(Boolean).map(visible).join(', ')}</td>
-      <td class="id">
+      <td class="id if-wide">
         <OneLine text={visible(userAgent)} />
       </td>
-      <td>{isClosed ? t('clients.closed') : sinceMs > 0 && timeText(new Date(sinceMs))}</td>
+      <td class="if-wide">{isClosed ? t('clients.closed') : sinceMs > 0 && timeText(new Date(sinceMs))}</td>
       <td>
         {watches.map((watch, at) => (
           <Watch key={at} watch={watch} />
