@@ -148,6 +148,7 @@ export async function openWebSocket(target: Target, { path, messages, headers }:
     upgrade: 'websocket',
     'sec-websocket-version': '13',
     'sec-websocket-key': Buffer.alloc(16).toString('base64'),
+    ...(headers?.['user-agent'] && { 'user-agent': headers['user-agent'] }),
     ...(headers?.['authorization'] && { 'sec-websocket-protocol': `Bearer, ${headers['authorization']}` }),
   });
   const reader = new SocketReader(socket);

@@ -248,6 +248,18 @@ describe.skipIf(launchOptions === undefined)('the console of a cluster of three'
     await web.open('#/live?tab=leases');
     await page.getByText('holds it').waitFor();
     expect(await web.violations()).toEqual([]);
+    const other = cluster.members.find(({ process }) => process.clientUrl !== web.url)!.process.clientUrl;
+    const post = async (method: string, request: object): Promise<string> => {
+      const options = { method: 'POST', headers: { 'user-agent': '<b>backup</b>' }, body: JSON.stringify(request) };
+      return (await fetch(`${other}/v3/${method}`, options)).text();
+    };
+    // After the read, that member knows the lease.
+    await post('kv/range', { key: btoa('a') });
+    await post('lease/keepalive', { ID });
+    await page.getByRole('link', { name: 'Show the client' }).click();
+    await page.getByRole('cell', { name: '<b>backup</b>' }).waitFor();
+    expect(await web.violations()).toEqual([]);
+    await page.goBack();
     await web.click('Revoke');
     await web.confirm('Revoke');
     await page.getByText('Nobody holds a lock or leads').waitFor();

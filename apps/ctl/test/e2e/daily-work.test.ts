@@ -1,5 +1,7 @@
 import { execFileSync } from 'node:child_process';
+import { once } from 'node:events';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { request } from 'node:http';
 import { dirname, join } from 'node:path';
 import { rootCertificates } from 'node:tls';
 import { ServerProcess } from '@kontiki-tools/harness';
@@ -368,6 +370,33 @@ describe('history and kv restore', () => {
   );
 });
 
+describe('clients', () => {
+  it('prints the watchers of a key, and what they call themselves as text', async () => {
+    const headers = { 'user-agent': Buffer.from('app\u009b2J\u202e').toString('latin1') };
+    const body = JSON.stringify({ create_request: { key: btoa('seen/'), range_end: btoa('seen0') } }).repeat(2);
+    // The first request of a connection names the client, so it needs its own.
+    const watch = request(`${server.clientUrl}/v3/watch`, { method: 'POST', headers, agent: false }).end(
+      Buffer.from(body),
+    );
+    await once(watch, 'response');
+    await ctl('put seen/a 1');
+    const { code, stdout } = await ctl('clients seen/a --limit 1');
+    expect(code).toBe(0);
+    expect(stdout).toContain('"app\\u009b2J\\u202e", connected');
+    expect(stdout).toContain('watches prefix "seen/": last change sent\n    2 watches in all (--limit 0');
+    const [{ clients }] = JSON.parse((await ctl('clients seen/a --limit 0 -w json')).stdout).members;
+    expect(clients).toMatchObject([{ watches: [{ key: btoa('seen/') }, { delivery: 'SENT' }] }]);
+    watch.destroy();
+  });
+
+  it('fails if it lacks the clients of a member', async () => {
+    const [, id] = /Member +(\w+)/.exec((await ctl('member add new --learner --peer-urls=http://127.0.0.1:3')).stdout)!;
+    const { code, stdout } = await ctl('clients');
+    await ctl(`member remove ${id}`);
+    expect([code, stdout]).toEqual([1, expect.stringContaining(`Member ${id} did not answer: it has not started`)]);
+  });
+});
+
 describe('with authentication', () => {
   beforeAll(async () => {
     const users = ['user add root:a', 'user grant-role root root', 'user add ann:b', 'role add app'];
@@ -388,6 +417,11 @@ describe('with authentication', () => {
     });
     expect((await ctl('--user root:a history a/own', TERMINAL)).stderr).toContain('--audit-log');
     expect(await ctl('--user ann:b history --prefix shop/')).toMatchObject({ code: 1, stdout: '' });
+  });
+
+  it('lists clients only for root', async () => {
+    expect(await ctl('--user ann:b clients')).toMatchObject({ code: 1, stdout: '' });
+    expect(await ctl('--user root:a clients')).toMatchObject({ code: 0, stdout: expect.stringContaining('as "root"') });
   });
 
   it('keeps the prompt for a password out of an export', async () => {
