@@ -218,7 +218,7 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       'backup/locations/snapshot-object.ts',
       'keys/writers.ts',
       'keys/edit-key.ts',
-      'commands/kv/import.ts',
+      'keys/import-source.ts',
     ],
     pure: ['deploy/plan/'],
     bundled: true,

@@ -5,7 +5,7 @@ import { toBytes } from '../../formats/text.js';
 import { badArguments, Exit, ExitCode } from '../../process/exit.js';
 import { StatusLine } from '../../process/status-line.js';
 import { exitWith, withSession } from '../with-session.js';
-import { storeOf } from './session-store.js';
+import { connectedStore } from './flag-values.js';
 
 export const exportCommand: Run = async (invocation) => {
   const { args, flags, host } = invocation;
@@ -26,7 +26,7 @@ export const exportCommand: Run = async (invocation) => {
     let last = { count: 0, revision: 0 };
     let bytes = 0;
     try {
-      for await (const chunk of exportKeys(storeOf(connected, flags), options)) {
+      for await (const chunk of exportKeys(connectedStore(connected, flags), options)) {
         last = chunk;
         bytes += Buffer.byteLength(chunk.text);
         host.stdout.write(chunk.text);

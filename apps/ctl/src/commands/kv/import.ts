@@ -1,11 +1,7 @@
-import { stat } from 'node:fs/promises';
 import { toLatin1 } from '@kontiki/std';
-import { readSmallFile } from '@kontiki/std/node';
 import {
   type ActionOptions,
-  checkFileSize,
   FILE_FORMATS,
-  MAX_FILE_BYTES,
   messageText,
   planImport,
   readImportFile,
@@ -13,16 +9,16 @@ import {
 } from '@kontiki/transfer';
 import type { Run } from '../../command-line/command.js';
 import { toBytes } from '../../formats/text.js';
+import { readImportSource } from '../../keys/import-source.js';
+import { writePlan } from '../../keys/write-plan.js';
 import { printChanges } from '../../printers/planned-changes.js';
+import { printReport } from '../../printers/write-report.js';
 import { badArguments, Exit, ExitCode } from '../../process/exit.js';
-import type { Host } from '../../process/host.js';
 import { interruption } from '../../process/interruption.js';
 import { StatusLine } from '../../process/status-line.js';
 import { CallError } from '../../session/call-error.js';
-import { systemMessage } from '../../session/settings.js';
 import { withSession } from '../with-session.js';
-import { storeOf } from './session-store.js';
-import { onConflictOf, printReport, writePlan } from './write-plan.js';
+import { connectedStore, onConflictOf } from './flag-values.js';
 
 export const importCommand: Run = async (invocation) => {
   const { args, flags, host } = invocation;
@@ -42,7 +38,7 @@ export const importCommand: Run = async (invocation) => {
   const prefix = toLatin1(toBytes(flags.text('prefix')));
   const stripPrefix = toLatin1(toBytes(flags.text('strip-prefix')));
   const [skipsExisting, skipsLeased] = [flags.isOn('skip-existing'), flags.isOn('skip-leased')];
-  const file = await contentOf(name, host)
+  const file = await readImportSource(name, host)
     .then((bytes) => readImportFile(bytes, { name, format, profile: flags.text('profile'), prefix, stripPrefix }))
     .catch(refuse);
   const entries = file.entries.filter(({ isLeased }) => !(skipsLeased && isLeased));
@@ -52,7 +48,7 @@ export const importCommand: Run = async (invocation) => {
   for (const { id, ...values } of notes) host.stderr.write(`${messageText(id, values)}\n`);
 
   await withSession(invocation, async (connected) => {
-    const store = storeOf(connected, flags);
+    const store = connectedStore(connected, flags);
     const plan = await planImport(store, entries, { onProgress, skipsExisting }).catch(refuse);
     status.close();
     const { counts } = plan;
@@ -69,16 +65,6 @@ export const importCommand: Run = async (invocation) => {
     printReport(report, host);
   });
 };
-
-async function contentOf(path: string, { stdin }: Host): Promise<Uint8Array> {
-  if (path === '-') return stdin.readAll(MAX_FILE_BYTES);
-  try {
-    checkFileSize((await stat(path)).size);
-    return await readSmallFile(path, MAX_FILE_BYTES);
-  } catch (error) {
-    throw error instanceof TransferError ? error : new Exit(ExitCode.Error, systemMessage('open', path, error));
-  }
-}
 
 function refusalOf(error: unknown, file: string): unknown {
   if (!(error instanceof TransferError || error instanceof CallError)) return error;

@@ -1,14 +1,15 @@
 import { type ActionOptions, type Key, planRestore, showKey, TransferError } from '@kontiki/transfer';
 import type { Run } from '../../command-line/command.js';
+import { writePlan } from '../../keys/write-plan.js';
 import { printChanges } from '../../printers/planned-changes.js';
+import { printReport } from '../../printers/write-report.js';
 import { badArguments, Exit, ExitCode } from '../../process/exit.js';
 import { interruption } from '../../process/interruption.js';
 import { StatusLine } from '../../process/status-line.js';
 import { CallError } from '../../session/call-error.js';
 import { keyOrPrefix } from '../key-or-prefix.js';
 import { withSession } from '../with-session.js';
-import { storeOf } from './session-store.js';
-import { onConflictOf, printReport, writePlan } from './write-plan.js';
+import { connectedStore, onConflictOf } from './flag-values.js';
 
 export const restore: Run = async (invocation) => {
   const { flags, host } = invocation;
@@ -30,7 +31,7 @@ export const restore: Run = async (invocation) => {
   };
 
   await withSession(invocation, async (connected) => {
-    const store = storeOf(connected, flags);
+    const store = connectedStore(connected, flags);
     const plan = await planRestore(store, { selection: [target], revision, ...choices }, { onProgress })
       .finally(() => status.close())
       .catch((cause: unknown) => {

@@ -1,49 +1,8 @@
-import {
-  type ActionOptions,
-  type Key,
-  type Plan,
-  type Report,
-  resumePlan,
-  runPlan,
-  type Store,
-  showKey,
-} from '@kontiki/transfer';
-import type { Flags } from '../../command-line/flag.js';
-import { badArguments, Exit, ExitCode } from '../../process/exit.js';
-import type { Host } from '../../process/host.js';
+import { type Key, type Report, showKey } from '@kontiki/transfer';
+import { Exit, ExitCode } from '../process/exit.js';
+import type { Host } from '../process/host.js';
 
-const ON_CONFLICT = ['stop', 'skip', 'overwrite'] as const;
-type OnConflict = (typeof ON_CONFLICT)[number];
-
-/** Each further round is for the keys that have changed during the one before. */
-const MAX_ROUNDS = 100;
 const MAX_NAMED_KEYS = 100;
-
-/** @throws Exit */
-export function onConflictOf(flags: Flags, skipsExisting = false): OnConflict {
-  const choice = ON_CONFLICT.find((each) => each === (flags.text('on-conflict') || (skipsExisting ? 'skip' : 'stop')));
-  if (choice === undefined) throw badArguments(`--on-conflict is one of ${ON_CONFLICT.join(', ')}`);
-  if (skipsExisting && choice === 'overwrite')
-    throw badArguments('--skip-existing never overwrites a key: leave out either it or --on-conflict=overwrite');
-  return choice;
-}
-
-/** Writes a plan that was just made. Does not reject. */
-export async function writePlan(
-  store: Store,
-  plan: Plan,
-  onConflict: OnConflict,
-  options: ActionOptions,
-): Promise<Report> {
-  let report = await runPlan(store, plan, { ...options, isJustPlanned: true });
-  if (onConflict === 'skip' && report.ending === 'changed') return resumePlan(store, report, 'without', options);
-  for (let round = 0; onConflict === 'overwrite' && report.changed.length > 0; round++) {
-    if (report.ending === 'failed' || report.ending === 'stopped') break;
-    if (round === MAX_ROUNDS) return { ...report, ending: 'changed' };
-    report = await resumePlan(store, report, 'with', options);
-  }
-  return report;
-}
 
 /** Says what was and was not written. @throws Exit unless the action is complete */
 export function printReport(

@@ -1,15 +1,21 @@
 import { type DeepPartial, type kv, rpc } from '@kontiki/proto';
 import { fromLatin1, toLatin1 } from '@kontiki/std';
 import type { Store, StoredKey, Transaction } from '@kontiki/transfer';
-import type { Flags } from '../../command-line/flag.js';
-import { listQuotas, withRateDelay } from '../../session/bulk-writes.js';
-import { failedWith } from '../../session/error-kinds.js';
-import type { Connected } from '../with-session.js';
+import { listQuotas, withRateDelay } from '../session/bulk-writes.js';
+import { failedWith } from '../session/error-kinds.js';
+import type { Session } from '../session/session.js';
 
 const { range, txn } = rpc.KVDefinition.methods;
 
+export interface StoreOptions {
+  readonly limited: { readonly timeoutMs: number };
+  /** The largest request that a server accepts if it does not tell; 0 if the user has not said it either. */
+  readonly maxRequestBytes: number;
+}
+
 /** The cluster of a session, for import and export. Its methods throw CallError. */
-export function storeOf({ session, settings, limited }: Connected, flags: Flags): Store {
+export function storeOf(session: Session, { limited, maxRequestBytes }: StoreOptions): Store {
+  const { settings } = session;
   let forWrites = limited;
   return {
     async limits() {
@@ -21,7 +27,7 @@ export function storeOf({ session, settings, limited }: Connected, flags: Flags)
       ]);
       forWrites = withRateDelay(limited, quotas);
       const limit = (name: string): number | undefined => status?.limits.find((each) => each.name === name)?.value;
-      const maxBytes = limit('max-request-bytes') ?? (flags.number('max-request-bytes') || undefined);
+      const maxBytes = limit('max-request-bytes') ?? (maxRequestBytes || undefined);
       const { credentials = { token: '' } } = settings;
       return {
         maxRequestBytes: maxBytes && Math.min(maxBytes, settings.maxRequestBytes),

@@ -1,8 +1,9 @@
 import { planImport } from '@kontiki/transfer';
 import { MemoryStore } from '@kontiki/transfer/testing';
 import { expect, it } from 'vitest';
-import type { Host } from '../../process/host.js';
-import { printReport, writePlan } from './write-plan.js';
+import { writePlan } from '../src/keys/write-plan.js';
+import { printReport } from '../src/printers/write-report.js';
+import type { Host } from '../src/process/host.js';
 
 const entries = Array.from({ length: 300 }, (_, i) => ({ key: `k${1000 + i}`, value: 'v', line: 1 }));
 
