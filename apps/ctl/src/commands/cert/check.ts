@@ -1,4 +1,3 @@
-import { resolve, sep } from 'node:path';
 import { folderPathOf } from '../../administration/administrator.js';
 import { checkEndpoints } from '../../administration/cert-check/check-endpoints.js';
 import { checkPath } from '../../administration/cert-check/check-files.js';
@@ -9,6 +8,7 @@ import { ClusterFolder } from '../../cluster-folder/cluster-folder.js';
 import { type Invocation, inheritedFlags, type Run } from '../../command-line/command.js';
 import { applyEnvironment } from '../../command-line/environment.js';
 import { openTunnel } from '../../deploy/run/tunnel.js';
+import { isInside } from '../../files/is-inside.js';
 import { parseHost } from '../../formats/member-address.js';
 import { badArguments, Exit, ExitCode } from '../../process/exit.js';
 import { Log } from '../../process/log.js';
@@ -42,7 +42,7 @@ function meansFolder({ flags, host: { env } }: Invocation): boolean {
   const path = flags.text('dir');
   if (!ClusterFolder.exists(path) || CONNECTION_FLAGS.some((name) => flags.isSet(name))) return false;
   const caFile = env['ETCDCTL_CACERT'];
-  return caFile ? resolve(caFile).startsWith(resolve(path) + sep) : !env['ETCDCTL_ENDPOINTS'];
+  return caFile ? isInside(caFile, path) : !env['ETCDCTL_ENDPOINTS'];
 }
 
 async function checkArguments({ args, flags, host }: Invocation, report: Report): Promise<void> {
