@@ -3,6 +3,7 @@ import { defineConfig } from 'vitepress';
 import { adaptToSite } from '../src/adapt-to-site.js';
 import { anchorOf } from '../src/markdown.js';
 import { readRepositoryPages, sitePathOf } from '../src/repository-pages.js';
+import { searchWeight } from '../src/search-weight.js';
 import { createSidebar } from '../src/sidebar.js';
 import { splitWords } from '../src/split-words.js';
 import { chinese, english } from './texts.js';
@@ -41,7 +42,7 @@ export default defineConfig({
     search: {
       provider: 'local',
       options: {
-        miniSearch: { options: { tokenize: splitWords } },
+        miniSearch: { options: { tokenize: splitWords }, searchOptions: { boostDocument: searchWeight } },
         locales: { zh: { translations: chinese([]).search } },
       },
     },

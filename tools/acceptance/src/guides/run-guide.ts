@@ -18,7 +18,7 @@ export interface GuideOptions extends SessionOptions {
   readonly edit?: (markdown: string, name: string) => string;
 }
 
-/** `<!-- continues ../five-minutes.md#start -->`: that section is followed at this place. */
+/** `<!-- continues ../five-minutes.md#start-a-cluster -->`: that section is followed at this place. */
 const CONTINUES = /^<!-- continues (\S+\.md)#(\S+) -->$/gm;
 
 /**

@@ -33,6 +33,9 @@ const ONLY_THOROUGH = [
   'short-lived-certificates.md',
 ];
 
+/** They use the member of `npm start`. */
+const ON_FIRST_MEMBER = ['../five-minutes.md', '../work-with-keys.md'];
+
 /** Pages with terminal sessions, which use the server that the first one starts. */
 const SESSIONS = [
   'apps/server/README.md',
@@ -60,7 +63,7 @@ it('the guides that have no test of their own have no untested commands', () => 
   expect(WITHOUT_COMMANDS.flatMap((name) => parseGuide(textOf(name)))).toEqual([]);
 });
 
-for (const name of [...guides, '../five-minutes.md']) {
+for (const name of [...guides, ...ON_FIRST_MEMBER]) {
   if (!IS_THOROUGH && ONLY_THOROUGH.includes(name)) continue;
   const guide = textOf(name);
   const commands = parseGuide(guide).flatMap((step) => step.commands);
@@ -73,10 +76,19 @@ for (const name of [...guides, '../five-minutes.md']) {
     withGuideChecks(name),
     ...(canWatchAlerts ? [withAlertChecks(name)] : []),
     ...(name === 'leaked-credential.md' ? [withRevocationChecks] : []),
+    ...(ON_FIRST_MEMBER.includes(name) ? [withFirstMember] : []),
   ];
   const edit = (markdown: string, page: string): string => edits.reduce((text, each) => each(text, page), markdown);
   const follow = (): Promise<void> => runGuide(join(folder, name), { timeoutMs, edit });
   it.skipIf(missing.length > 0)(title, follow);
+}
+
+/** What the page says in words: a member runs in another terminal, until the tour starts a cluster. */
+function withFirstMember(markdown: string): string {
+  const start = 'kontikid > first.log 2>&1 & first=$!; kontikictl endpoint health > /dev/null 2>&1';
+  return markdown
+    .replace('```sh\n', () => `\`\`\`sh\n${start}; `)
+    .replace('start_member() {', () => 'kill $first; wait $first || true; start_member() {');
 }
 
 /** What the guide says in words: etcd takes the same file, and is restarted when its CA file has changed. */

@@ -23,6 +23,23 @@ it('the client example of the README prints what it says', async () => {
   await checkExample('client', (code) => code.replace(/http:\/\/[^']+/, server.clientUrl));
 });
 
+it('the calls of the page "Work with keys" succeed', async () => {
+  const server = await ServerProcess.start({ kind: 'kontiki' });
+  onTestFinished(() => server.dispose());
+  const page = readFileSync(join(repositoryRoot, 'docs', 'work-with-keys.md'), 'utf8');
+  const calls = [...page.matchAll(/\| `(\w+\(.*?\))` \|/g)].map(([, call]) => `await client.${call};`);
+  expect(calls).not.toEqual([]);
+  await checkExample('client', (code) =>
+    code
+      .replace(/http:\/\/[^']+/, server.clientUrl)
+      .replace('await client.close', () => `${calls.join('\n')}\n${transactionOf(page)}\nawait client.close`),
+  );
+});
+
+function transactionOf(page: string): string {
+  return /```js\n(.*?)```/s.exec(page)![1]!.replace(/console\.log\((\w+)\); \/\/ true/, 'if (!$1) process.exit(1);');
+}
+
 it('the raft example of the README prints what it says', async () => {
   const ports = await freePorts(3);
   const folder = mkdtempSync(join(tmpdir(), 'kontiki-readme-'));
