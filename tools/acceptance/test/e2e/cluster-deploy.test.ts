@@ -152,7 +152,7 @@ describe.skipIf(!canCreateMachines())('cluster deploy', () => {
     expect(rig.processes()).toEqual(before);
     await rig.run('kontikictl cluster init --dir keys m1=10.0.0.1 --backup-machine m1');
     expect(await rig.run(`${RESTORE} --at latest --replace-data --identity-file keys/backup.key`, 1)).toMatch(
-      /Pausing the backup[\s\S]*keys\/backup.key/,
+      /Pausing the backup[\s\S]*--identity-file is for/,
     );
     expect(rig.processes().slice(0, 3)).toEqual(before.slice(0, 3));
     expect(await rig.run(DEPLOY)).toContain('Nothing to do');
@@ -160,7 +160,7 @@ describe.skipIf(!canCreateMachines())('cluster deploy', () => {
 
   it('restores although each run is killed after one step, and the printed way back leads to the old data', async () => {
     await rig.run('kontikictl put greeting mistake');
-    const { kvs } = JSON.parse(await rig.run('kontikictl get load/1 --write-out json'));
+    const { kvs } = JSON.parse(await rig.run('kontikictl get "$(head -n 1 written)" --write-out json'));
     const command = `${RESTORE} --at ${kvs[0].mod_revision} --replace-data`;
     await rig.run(`runs=1 interrupted ${command}`, 99);
     expect(await rig.run(DEPLOY, 1)).toMatch(/is unfinished. Finish it with .*--at \d+/);
@@ -168,7 +168,8 @@ describe.skipIf(!canCreateMachines())('cluster deploy', () => {
     expect(await rig.run(`${RESTORE} --give-up`)).toContain('have their old data');
 
     const text = await rig.run(`interrupted ${command}`);
-    expect(text.match(/^Inspecting/gm)?.length).toBeGreaterThan(10);
+    // A short step may end before the kill arrives.
+    expect(text.match(/^Inspecting/gm)?.length).toBeGreaterThan(3);
     expect(await rig.run('kontikictl get greeting --print-value-only')).toBe('hello\n');
     expect(await rig.run(DEPLOY)).toContain('Nothing to do');
     expect(readdirSync(rig.at("ann's cluster")).filter((name) => name.includes('restore'))).toEqual([]);

@@ -43,13 +43,13 @@ export function formatMetrics({ newest, fullTimeMs, breaks, damagedFiles = 0, fa
 }
 
 /** Replaces the file at once, as the textfile collector of the node exporter needs it. @throws Error of the file system */
-export function writeMetrics(path: string, health: BackupHealth): void {
+function writeMetrics(path: string, health: BackupHealth): void {
   writeFileSync(`${path}.tmp`, formatMetrics(health));
   renameSync(`${path}.tmp`, path);
 }
 
 /** Answers `/metrics`. @throws Error if the address cannot be used */
-export async function serveMetrics(host: string, port: number, health: () => BackupHealth): Promise<Disposable> {
+async function serveMetrics(host: string, port: number, health: () => BackupHealth): Promise<Disposable> {
   const server = createServer(({ url }, response) => {
     if (url?.split('?')[0] !== '/metrics') response.writeHead(404).end();
     else response.writeHead(200, { 'content-type': 'text/plain; version=0.0.4' }).end(formatMetrics(health()));

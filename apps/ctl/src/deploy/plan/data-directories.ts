@@ -17,7 +17,7 @@ export interface DataDirectory {
   readonly properties: ReadonlySet<'no-parent' | 'broken-link' | 'staged' | 'mount-point' | 'other-owner'>;
 }
 
-export function isInside(path: string, directory: string): boolean {
+function isInside(path: string, directory: string): boolean {
   return `${path}/`.startsWith(posix.join(directory, '/'));
 }
 
