@@ -1,7 +1,7 @@
 import { DEPLOY_FILE } from '../../cluster-folder/names.js';
+import { isFirstStart, isRestartPending, requiresRestart, updateSteps } from './package-and-files.js';
 import type { Situation } from './situation.js';
 import type { Plan, Step } from './steps.js';
-import { isFirstStart, isRestartPending, requiresRestart, updateSteps } from './update.js';
 
 /**
  * Updates and starts the backup service.

@@ -1,7 +1,7 @@
 import { configPathOf } from './model.js';
+import { configureSteps, founded, updateSteps } from './package-and-files.js';
 import type { Situation } from './situation.js';
 import type { Plan, Step } from './steps.js';
-import { configureSteps, founded, updateSteps } from './update.js';
 
 /** Starts all members for the first time, and then makes sure that none of them can create the cluster again. */
 export function planNewCluster(situation: Situation): Partial<Plan> {

@@ -3,13 +3,13 @@
  * one that was interrupted.
  */
 import { planBackup } from './backup.js';
-import { planMembers } from './members.js';
+import { planMembers } from './member-restarts.js';
 import type { DeployOptions, Found, Wanted } from './model.js';
 import { planNewCluster } from './new-cluster.js';
+import { configureSteps, updateSteps } from './package-and-files.js';
 import { refusalsOf } from './refusals.js';
 import { situationOf } from './situation.js';
 import { joinPlans, type Plan, type Step } from './steps.js';
-import { configureSteps, updateSteps } from './update.js';
 
 export function planDeployment(wanted: Wanted, found: Found, options: DeployOptions): Plan {
   const situation = situationOf(wanted, found, options);

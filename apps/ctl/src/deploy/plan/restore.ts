@@ -7,12 +7,12 @@ import { planBackup } from './backup.js';
 import { BEFORE_RESTORE, obstacleToRenaming } from './data-directories.js';
 import { isReadReplica } from './member-config.js';
 import { configOf, type Found, isSwitchedOff, UNITS, type Wanted } from './model.js';
+import { configureSteps, requiresRestart, updateSteps } from './package-and-files.js';
 import { refusalOfService, refusalToReplace } from './refusals.js';
 import type { RestoreFacts, RestoreOptions, RestorePlan, RestoreRecord, RestoreStep } from './restore-model.js';
 import { authConfirmation, dataConfirmation, machineRefusals } from './restore-refusals.js';
 import { type Situation, situationOf, type Target } from './situation.js';
 import type { Step } from './steps.js';
-import { configureSteps, requiresRestart, updateSteps } from './update.js';
 
 export interface Restore {
   readonly wanted: Wanted;

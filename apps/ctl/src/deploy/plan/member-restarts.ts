@@ -1,8 +1,8 @@
 import type { Service } from './model.js';
+import { isRestartPending, requiresRestart, updateSteps } from './package-and-files.js';
 import { keepsQuorum } from './quorum.js';
 import type { Situation, Target } from './situation.js';
 import type { Plan, Step } from './steps.js';
-import { isRestartPending, requiresRestart, updateSteps } from './update.js';
 
 /** Starts the new and the named members of an existing cluster, and updates the others one at a time. */
 export function planMembers(situation: Situation): Plan {
