@@ -19,7 +19,7 @@ const SERVER_FLAG = new RegExp(
 );
 const IGNORES_FLAGS = 'A member with a configuration file ignores flags and variables';
 const FOLDER_HINT =
-  'With a cluster folder, set it in settings.yml instead, run `kontikictl cluster configure`, and copy each config.yml to its member';
+  'With a cluster folder, set it in settings.yml instead, and run `kontikictl cluster deploy` (or `kontikictl cluster configure`, if you copy the files yourself)';
 const PRINTED_SETTINGS = 'with the settings that this prints';
 
 /** Words a remedy for members with a configuration file, which ignore flags and variables. */

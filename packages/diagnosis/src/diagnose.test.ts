@@ -374,7 +374,7 @@ it.each(['kontikictl cert renew FILE --ca-cert CA_FILE --ca-key CA_KEY --add-hos
 );
 
 it('names settings.yml for shared settings, and no file of another member for a new one', () => {
-  expect(remedyOf({ all: { ...full, ...withFile } })).toMatch(/settings\.yml.*cluster configure/);
+  expect(remedyOf({ all: { ...full, ...withFile } })).toMatch(/settings\.yml.*cluster deploy.*cluster configure/);
   const added = [...members.slice(0, 2), { ...members[2]!, name: '', clientUrls: [] }];
   const remedy = remedyOf({ all: { ...withFile, ...withoutC, members: added }, c: down });
   expect(remedy).toMatch(/--initial-cluster-state=existing.*its own file/);

@@ -7,6 +7,7 @@ import { DEPLOYMENTS_FILE } from '../cluster-folder/names.js';
 import { inheritSettings } from '../cluster-folder/shared-settings.js';
 import type { MemberAddress } from '../formats/member-address.js';
 import { checkMembers, type MemberUrls } from '../formats/member-address.js';
+import { failedWith } from '../session/error-kinds.js';
 import type { FolderContext } from './folder-context.js';
 
 export interface AddedMember {
@@ -47,7 +48,16 @@ export async function addMember(context: FolderContext, member: MemberAddress): 
 
   // A learner that never starts costs no vote.
   const request = { peerURLs: [peerUrl], isLearner: true, autoPromote: true };
-  const added = waiting ?? (await admin.call(rpc.ClusterDefinition.methods.memberAdd, request)).member!;
+  const explain = (cause: Error): never => {
+    if (!failedWith(cause, 'TooManyLearners')) throw cause;
+    const learners = others.filter(({ isLearner }) => isLearner).map((each) => each.name);
+    throw new Error(
+      `the cluster takes no further learner besides ${learners.join(', ')}. A new member is promoted a minute after it ` +
+        'has caught up: repeat this command when `kontikictl member list` shows that, or raise max-learners in settings.yml',
+      { cause },
+    );
+  };
+  const added = waiting ?? (await admin.call(rpc.ClusterDefinition.methods.memberAdd, request).catch(explain)).member!;
   await recordLifetimes(folder, authority, [[name, validMs]]);
   await folder.setMembers([...existing, member]);
   await folder.createFolder(name, files);

@@ -155,8 +155,8 @@ export async function applyUndo(
   const granted = new Set<bigint>();
   const write = async (batch: readonly Difference[]): Promise<boolean> =>
     (await session.call(TXN, { compare: batch.map(guardOf), success: batch.map(operationOf) }, limits)).succeeded;
-  let done = 0;
-  for (const batch of batchesOf(todo, new RateBudget(options.quotas))) {
+  const done = new Set<string>();
+  const writeBatch = async (batch: readonly Difference[]): Promise<void> => {
     // As late as possible: its time runs from now.
     for (const { endedLease: ID } of endedLeases === 'grant' ? batch : []) {
       if (ID === undefined || granted.has(ID)) continue;
@@ -173,10 +173,26 @@ export async function applyUndo(
       const state = found && { value: toLatin1(found.value), lease: found.lease };
       if (!isSame(state, difference.wanted)) conflicts.push(difference.key);
     }
-    done += batch.length;
-    onProgress?.(done, todo.length);
+    for (const { key } of batch) done.add(key);
+    onProgress?.(done.size, todo.length);
+  };
+  const isLeft = ({ key }: Difference): boolean => !done.has(key);
+  const freeing = batchesOf(todo.filter(freesRoom), new RateBudget(options.quotas));
+  for (const batch of batchesOf(todo, new RateBudget(options.quotas))) {
+    while (batch.some(isLeft)) {
+      await writeBatch(batch.filter(isLeft)).catch(async (error: Error) => {
+        // A quota that the user may not list is not in the order. It gets only as much room as it turns out to need.
+        const room = failedWith(error, 'prefix-full') ? freeing.next().value : undefined;
+        if (room === undefined) throw error;
+        if (room.some(isLeft)) await writeBatch(room.filter(isLeft));
+      });
+    }
   }
-  return conflicts;
+  return [...new Set(conflicts)];
+}
+
+function freesRoom({ wanted, before }: Difference): boolean {
+  return wanted === undefined || wanted.value.length < (before?.length ?? 0);
 }
 
 type Contents = Pick<KeyState, 'value' | 'lease'>;

@@ -19,7 +19,17 @@ import {
 import { readEditedFile } from '../files/edited-file.js';
 import { isForbidden, ownerFor } from '../files/file-access.js';
 import { checkName, type MemberUrls } from '../formats/member-address.js';
-import { ADMIN, BACKUP, BACKUP_KEY_FILE, DEPLOY_FILE, MEMBER_NAME, SETTINGS_FILE, VARIABLES_FILE } from './names.js';
+import {
+  ADMIN,
+  BACKUP,
+  BACKUP_KEY_FILE,
+  DEPLOY_FILE,
+  MEMBER_NAME,
+  SCRAPE_FILE,
+  SETTINGS_FILE,
+  VARIABLES_FILE,
+} from './names.js';
+import { writeScrapeConfig } from './scrape-config.js';
 
 const STATE_FILE = 'cluster.json';
 /** Written first by `cluster init`, and renamed last. */
@@ -128,6 +138,7 @@ export class ClusterFolder implements AsyncDisposable {
     await replaceFile(plan, stateText(folder.state));
     for (const [name, inside] of folders) await folder.createFolder(name, inside);
     for (const [name, text] of Object.entries(files)) await replaceFile(folder.at(name), text);
+    await writeScrapeConfig(path, members);
     await renameFile(plan, join(path, STATE_FILE));
     return folder;
   }
@@ -147,13 +158,14 @@ export class ClusterFolder implements AsyncDisposable {
     this.#state = state;
   }
 
-  /** Records the members, also in the `env` of every client and the `config.yml` of every member. */
+  /** Records the members, also in the `env` of every client, the `config.yml` of every member, and for Prometheus. */
   async setMembers(members: readonly MemberUrls[]): Promise<void> {
     await this.update({ members });
     for (const { name, kind } of await this.holders()) {
       if (kind === 'client') await replaceFile(this.at(name, 'env'), this.environment(name));
       else if (members.some((member) => member.name === name)) await this.#updateInitialCluster(name);
     }
+    await writeScrapeConfig(this.path, members);
   }
 
   /** The cluster runs, so no member may bootstrap it again. A line that the user has put into another form is left alone. */
@@ -265,7 +277,7 @@ export function trustedPart(chain: Chain, kind: Holder['kind']): Chain {
 /** @throws Error if the name is invalid, or has another meaning in the folder */
 export function checkNewName(name: string): void {
   checkName(name);
-  if (['ca', ADMIN, MEMBER_NAME, STATE_FILE, PLAN_FILE, SETTINGS_FILE].includes(name.toLowerCase())) {
+  if (['ca', ADMIN, MEMBER_NAME, STATE_FILE, PLAN_FILE, SCRAPE_FILE, SETTINGS_FILE].includes(name.toLowerCase())) {
     throw new Error(`the name ${name} is reserved: choose another`);
   }
 }
@@ -297,6 +309,7 @@ async function leftoversIn(path: string): Promise<readonly string[]> {
         'ca',
         ADMIN,
         PLAN_FILE,
+        SCRAPE_FILE,
         SETTINGS_FILE,
         ...[BACKUP, BACKUP_KEY_FILE, DEPLOY_FILE, VARIABLES_FILE, '.gitignore'],
         ...(await readState(join(path, PLAN_FILE))).members.map(({ name }) => name),

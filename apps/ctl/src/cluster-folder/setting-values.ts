@@ -3,6 +3,8 @@
  */
 import { merge, readConfigFile, retentionWarnings, valuesProblem, type Warning } from '@kontiki/daemon/settings';
 
+const DEFAULT_QUOTA_BYTES = 2 * 2 ** 30;
+
 /** None of them is about one member's role or address, is meant for a single start, or names a file to read. */
 export const SHARED_KEYS: readonly string[] = [
   ...[
@@ -30,6 +32,15 @@ export function checkConfig(config: string, path: string): { readonly problem: s
   const problem = valuesProblem(merged.value);
   if (problem !== undefined) return { problem };
   return { notes: [...warnings, ...retentionWarnings(merged.value.values)].map((each) => warningNote(path, each)) };
+}
+
+/** The quota and the memory budget of a config.yml in bytes; infinite where it sets no limit, or is invalid. */
+export function limitsIn(config: string): { readonly quota: number; readonly memory: number } {
+  const file = readConfigFile(config, 'config.yml');
+  const merged = 'problem' in file ? file : merge(file.settings, []);
+  if ('problem' in merged) return { quota: Infinity, memory: Infinity };
+  const { 'quota-backend-bytes': quota, 'memory-budget': memory } = merged.value.values;
+  return { quota: quota < 0 ? Infinity : quota || DEFAULT_QUOTA_BYTES, memory: memory || Infinity };
 }
 
 export function warningNote(path: string, { message, fields }: Warning): string {

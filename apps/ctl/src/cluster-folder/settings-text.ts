@@ -18,14 +18,28 @@ const MAX_DEPTH = 8;
 /** Values as YAML on one line, by their keys. A key within a block is named BLOCK.KEY. */
 export type Settings = ReadonlyMap<string, string>;
 
-/** As for a member, the last value of a key counts, and keys without a value are ignored. @throws Error */
-export function parseSettings(text: string): Settings {
-  const document = parseDocument(decodeConfigText(text), { schema: 'failsafe', uniqueKeys: false });
+/**
+ * As for a member, the last value of a key counts, and keys without a value are ignored.
+ *
+ * @param onRepeat  is told each value that replaces an earlier one
+ * @throws Error
+ */
+export function parseSettings(
+  text: string,
+  onRepeat?: (repeat: { readonly key: string; readonly line: number; readonly isSame: boolean }) => void,
+): Settings {
+  const decoded = decodeConfigText(text);
+  const document = parseDocument(decoded, { schema: 'failsafe', uniqueKeys: false });
   const [broken] = document.errors;
   if (broken !== undefined) throw new Error(broken.message.split(':\n')[0]);
   if (document.contents !== null && !isMap(document.contents))
     throw new Error('it does not consist of keys and values');
   const settings = new Map<string, string>();
+  const set = (path: readonly string[], value: string, offset = 0): void => {
+    const [key, line] = [path.join('.'), decoded.slice(0, offset).split('\n').length];
+    if (settings.has(key)) onRepeat?.({ key, line, isSame: unquoted(settings.get(key)!) === unquoted(value) });
+    settings.set(key, value);
+  };
   const read = (given: unknown, path: readonly string[], depth: number): void => {
     if (depth > MAX_DEPTH) throw new Error('it is nested too deeply');
     const node = isAlias(given) ? given.resolve(document) : given;
@@ -36,9 +50,9 @@ export function parseSettings(text: string): Settings {
       for (const pair of node.items)
         if (!merges.includes(pair)) read(pair.value, [...path, String(pair.key)], depth + 1);
     } else if (isSeq(node)) {
-      settings.set(path.join('.'), JSON.stringify(node.toJS(document)));
+      set(path, JSON.stringify(node.toJS(document)), node.range?.[0]);
     } else if (isScalar(node) && node.value) {
-      settings.set(path.join('.'), node.type === 'PLAIN' ? String(node.value) : JSON.stringify(node.value));
+      set(path, node.type === 'PLAIN' ? String(node.value) : JSON.stringify(node.value), node.range?.[0]);
     }
   };
   read(document.contents, [], 0);

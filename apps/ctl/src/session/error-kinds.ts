@@ -40,6 +40,8 @@ const KINDS = {
       'LeaderTransferTimeout',
     ],
   },
+  /** The write would exceed the quota of a prefix. */
+  'prefix-full': { unnamed: ({ description }) => description.startsWith('prefix quota exceeded:') },
   /** The server does not have the method. */
   unimplemented: { statuses: ['Unimplemented'] },
   /** The rebuild has not begun, and another attempt would fail too. */

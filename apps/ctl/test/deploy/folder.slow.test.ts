@@ -1,4 +1,5 @@
 import { once } from 'node:events';
+import { copyFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { freePorts } from '@kontiki-tools/harness';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
@@ -70,6 +71,7 @@ it.each([
   ['--backup-machine m1 --backup-to backups', /absolute path/],
   ['--backup-machine m1 --backup-to /srv/../etc/backup', /cannot write below \/etc/],
   ['--backup-machine m1 --backup-to /var/lib/kontiki/backup', /cannot write below/],
+  ['--backup-machine m1 --backup-to s3://', /nor s3:\/\/bucket/],
   ['--backup-machine m1 --backup-recipient AGE-SECRET-KEY-1', /is a secret key/],
 ])('init refuses %s, and writes nothing', async (flags, reason) => {
   expect(await init(flags)).toMatchObject({ code: 128, stderr: expect.stringMatching(reason) });
@@ -112,4 +114,48 @@ it('deploy names a misspelled key, and an expired administrator, before it conne
   vi.useFakeTimers({ toFake: ['Date'], now: Date.now() + 400 * 86_400_000 });
   const { stderr } = await bench.ctl('cluster deploy --dir @/cluster').finally(() => vi.useRealTimers());
   expect(stderr).toContain('cert renew admin');
+});
+
+it.each([
+  ['backup-recipient: age1wrong', /is not a public key/],
+  ['backup-recipient: AGE-SECRET-KEY-1HIDDEN', /line \d+ has a secret key/],
+  ['backup-to: s3://my bucket/main', /nor s3:\/\/bucket/],
+  ['backup-keep: 2w', /days or hours, as in 14d/],
+  ['backup-metrics: 10.0.0.9:99999', /must be an address/],
+  ['backup-flags: [--keep-weekly=0]', /must be at least 1/],
+  ['backup-flags: [--s3-endpoint=https://storage.test]', /is a path/],
+])('deploy refuses %s before it connects', async (line, cause) => {
+  await init('--backup-machine m1');
+  vi.stubEnv('PATH', '');
+  const others = bench.read('cluster/deploy.yml').replace(new RegExp(`^${line.split(' ')[0]}.*`, 'm'), '');
+  bench.write('cluster/deploy.yml', `${others}${line}\n`);
+  const ran = await bench.ctl('cluster deploy --dir @/cluster');
+  expect(ran).toEqual({ code: 1, stdout: '', stderr: expect.stringMatching(cause) });
+  expect(ran.stderr).not.toContain('HIDDEN');
+});
+
+it.each(['m2', 'backup'])('deploy refuses an empty CA file of %s, and names the file to copy', async (name) => {
+  await init('--backup-machine m1');
+  bench.write(`cluster/${name}/ca.crt`, '');
+  const [, source] = /replace it with a copy of (.*)/.exec(await wanted().then(String, String))!;
+  copyFileSync(source!, bench.at(`cluster/${name}/ca.crt`));
+  await expect(wanted()).resolves.toBeDefined();
+});
+
+it("writes the targets for Prometheus when the members change, unless the file is the operator's", async () => {
+  const targets = () =>
+    bench
+      .read('cluster/prometheus.yml')
+      .match(/(?<=targets: ).*/g)!
+      .map((list) => JSON.parse(list));
+  await init('--backup-machine m2');
+  expect(targets()).toEqual([['10.0.0.1:2379', '10.0.0.2:2379', '10.0.0.3:2379'], ['127.0.0.1:2382']]);
+  bench.write('cluster/deploy.yml', bench.read('cluster/deploy.yml').replace('127.0.0.1', '0.0.0.0'));
+  const folder = await ClusterFolder.open(bench.at('cluster'));
+  const added = { name: 'm4', clientUrl: 'https://[fd00::4]:2379', peerUrl: 'https://[fd00::4]:2380' };
+  await folder.setMembers([folder.state.members[1]!, added]);
+  expect(targets()).toEqual([['10.0.0.2:2379', '[fd00::4]:2379'], ['10.0.0.2:2382']]);
+  bench.write('cluster/prometheus.yml', 'own');
+  await folder.setMembers([added]);
+  expect(bench.read('cluster/prometheus.yml')).toBe('own');
 });

@@ -125,7 +125,10 @@ describe('files that the folder does not know', () => {
     w.machines.m2.record!.deployment = 'd2';
     expect(plan(w)).toMatchObject({ steps: [], refusals: [] });
     w.folder.m2['member.key'] = 'leaked';
-    expect(plan(w).refusal).toMatch(/does not know[\s\S]*cat \S+member.key > cluster\/m2\/member.key/);
+    expect(plan(w).refusal).toMatch(
+      /does not know[\s\S]*ssh -t .*cat \S+member.key .* && mv \S+ cluster\/m2\/member.key$/m,
+    );
+    expect(plan(w, { sshUser: 'bob' }).refusal).toMatch(/ssh -t -l bob .* ssh -l bob /);
     expect(plan(w, { overwrites: true }).lines).toEqual(['m2: copy member.key']);
   });
 
@@ -194,6 +197,67 @@ describe('dangerous settings', () => {
   });
 });
 
+describe('lowered limits', () => {
+  const MB = 1_000_000;
+  const using = (usedBytes: number, limitBytes: number, w = world()) => {
+    const fill = { usedBytes, limitBytes };
+    w.each((_, __, i) => w.usage.set(`m${i}`, { quota: fill, memory: fill, alarms: [] }));
+    return w;
+  };
+  const set = (w: World, key: string, bytes: number) => changeSetting(w, `${key}: ${bytes}\n`);
+
+  it.each(['quota-backend-bytes', 'memory-budget'])('refuses a %s that the data would nearly fill', (key) => {
+    const { refusal, steps } = plan(set(using(400 * MB, 900 * MB), key, 450 * MB));
+    expect(steps).toEqual([]);
+    const [, enough] = new RegExp(`${key} would be .* more than (\\d+)`).exec(refusal)!;
+    expect(restartsOf(plan(set(using(400 * MB, 900 * MB), key, Number(enough) + 1)))).toHaveLength(3);
+  });
+
+  it.each([400, 410])('accepts a full quota of 400 MB that becomes %d MB', (megabytes) => {
+    expect(plan(set(using(400 * MB, 400 * MB), 'quota-backend-bytes', megabytes * MB)).refusals).toEqual([]);
+  });
+
+  it('refuses the default quota for data that needs more', () => {
+    expect(plan(using(3000 * MB, 8000 * MB)).refusal).toContain('quota-backend-bytes would be 2147483648');
+  });
+
+  it('judges a stopped member by the data of the others', () => {
+    const w = using(400 * MB, 2 ** 31);
+    Object.assign(w.machines.m3, STOPPED);
+    w.usage.delete('m3');
+    w.folder.m3['config.yml'] += `quota-backend-bytes: ${MB}\n`;
+    expect(plan(w).refusal).toMatch(/^m3 .* would soon refuse writes/);
+  });
+
+  it('founds no cluster whose quota is too small for its first keys', () => {
+    expect(plan(set(unfounded(), 'quota-backend-bytes', 8192)).refusal).toContain('would soon refuse writes');
+  });
+});
+
+it('enables the unit of a running service without a restart, and leaves that of a stopped one alone', () => {
+  const w = world();
+  for (const name of ['m2', 'm3', 'backup']) w.machines[name]!.isEnabled = false;
+  Object.assign(w.machines.m3, STOPPED);
+  expect(plan(w).lines.map((line) => line.split(',')[0])).toEqual(['m2: enable its unit', 'backup: enable its unit']);
+});
+
+it.each<[string, (w: World) => unknown]>([
+  ['data', (w) => Object.assign(w.machines.m2, world().machines.m2, { files: { 'ca.crt': pemOf(otherCa) } })],
+  ['record', (w) => Object.assign(w.machines.m2, { record: world().machines.m2.record })],
+  [
+    'backup',
+    (w) =>
+      Object.assign(w.machines.backup, {
+        files: { 'client.crt': 'old' },
+        record: { deployment: 'other', stage: 'founded', files: {} },
+      }),
+  ],
+])('says how to start over if a machine has the %s of an earlier cluster', (_, change) => {
+  const w = unfounded();
+  change(w);
+  expect(plan(w).refusal).toContain('deploy.md#start-over');
+});
+
 describe('restarts', () => {
   it('upgrade one member after the other, after a snapshot, and the leader last', () => {
     const w = world();
@@ -236,6 +300,24 @@ describe('restarts', () => {
 });
 
 describe('the backup', () => {
+  it('is reported if its disk is full, or if it has long recorded nothing', () => {
+    const w = world();
+    Object.assign(w.machines.backup, { freeBytes: 1e9, lagSeconds: 61 });
+    expect(plan(w)).toMatchObject({ left: [], warnings: [] });
+    w.machines.backup.lagSeconds = 3600;
+    expect(plan(w).warnings.join()).toContain('recorded nothing for 60 minutes');
+    w.machines.backup.freeBytes = 0;
+    expect(plan(w).left.join()).toContain('/data is full');
+    w.folder.backup[BACKUP_VARIABLES] = 'another place';
+    expect(plan(w)).toMatchObject({ left: [], warnings: [] });
+  });
+
+  it('keeps its previous settings, and no certificate, for a failed start', () => {
+    const w = world();
+    Object.assign(w.folder.backup, { [BACKUP_VARIABLES]: 'new', 'client.crt': 'new' });
+    expect((plan(w).steps[0] as Step & { kind: 'copy' }).pending).toEqual({ previousBackup: { variables: 'v' } });
+  });
+
   it('is left if it has failed, and restarts for an edit that the folder has adopted', () => {
     const w = world();
     w.folder.backup[BACKUP_VARIABLES] = w.machines.backup.files[BACKUP_VARIABLES] = 'edited';

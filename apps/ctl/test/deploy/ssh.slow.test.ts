@@ -5,6 +5,7 @@ import { type AddressInfo, connect, createServer } from 'node:net';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Invocation } from '../../src/command-line/command.js';
 import type { Service } from '../../src/deploy/plan/model.js';
+import { installPackage } from '../../src/deploy/remote/machine.js';
 import { relay } from '../../src/deploy/remote/relay.js';
 import { RemoteShell } from '../../src/deploy/remote/remote-shell.js';
 import serveScript from '../../src/deploy/remote/scripts/serve.sh?raw';
@@ -28,7 +29,7 @@ const PROGRAMS = {
   sudo: `for try in 1 2 3; do
       printf %s "$3" >&2
       read -r password || break
-      [ "$password" != secret ] || exec "\${@:4}"
+      [ "$password" != secret ] || PATH=/usr/bin:/bin exec "\${@:4}"
     done
     echo 'sudo: incorrect password' >&2; exit 1`,
 };
@@ -79,6 +80,20 @@ describe.skipIf(!canUnshare)('a remote shell', () => {
     const services = ['m1', 'm2', 'm3'].map((machine) => ({ machine }) as Service);
     await using machines = await connectTo({ host, flags: { text: () => '' } } as unknown as Invocation, services);
     expect([machines.shells.size, askSecret.mock.calls.length]).toEqual([3, 1]);
+  });
+
+  it('looks for programs in /usr/local/bin, although sudo does not', async () => {
+    await using shell = await open(['secret']);
+    expect(String(await shell.run('echo "$PATH"')).split(':')).toContain('/usr/local/bin');
+  });
+
+  it('says that it waits for the lock of apt', async () => {
+    await using shell = await open(['secret']);
+    const apt = `apt-get() { [[ $* != *Timeout=0* ]] || { echo 'E: Could not get lock. It is held by process 7'; exit 100; }; }`;
+    const locked = { target: shell.target, run: (script: string) => shell.run(`${apt}\n${script}`) };
+    const report = vi.fn();
+    await installPackage(locked as RemoteShell, new Uint8Array(), report);
+    expect(report.mock.calls).toEqual([[expect.stringMatching(/^Waiting .* apt on m1: .*process 7/)]]);
   });
 
   it('tells a refusal of sudo from a machine that ssh cannot use', async () => {

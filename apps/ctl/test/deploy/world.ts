@@ -11,6 +11,7 @@ import {
   type Facts,
   hashOf,
   type Service,
+  type Usage,
 } from '../../src/deploy/plan/model.js';
 import { planDeployment } from '../../src/deploy/plan/plan.js';
 
@@ -37,6 +38,7 @@ export interface World {
     | (Mutable<Omit<ClusterFacts, 'members'>> & { members: Mutable<ClusterFacts['members'][number]>[] })
     | undefined;
   backupMachine: string;
+  readonly usage: Map<string, Usage>;
   readonly stored: Files;
   readonly renewed: Files;
   readonly unreachable: Set<string>;
@@ -76,6 +78,7 @@ export function world(size = 3): World {
   const members = numbers.map((i) => ({ id: BigInt(i), peerUrls: [peerUrl(i)], hasStarted: true, isLearner: false }));
   return {
     ...{ numbers, folder, machines, backupMachine: '10.0.0.9', stored: {}, renewed: {}, unreachable: new Set() },
+    usage: new Map(),
     cluster: { id: 7n, leader: 1n, members, isAuthEnabled: true, users: ['backup', 'root'] },
     each(change) {
       for (const i of numbers) change(machines[`m${i}`]!, folder[`m${i}`]!, i);
@@ -117,7 +120,7 @@ export function inputsOf(w: World) {
   const ready = new Set(reached.filter(([, { isReady }]) => isReady).map(([name]) => name));
   return {
     wanted: { members, services, backupUser: 'backup', authorities: ca, deployments: ['d1'], command: String },
-    found: { facts: new Map(facts), ready, cluster: w.cluster },
+    found: { facts: new Map(facts), ready, cluster: w.cluster, usage: w.usage },
   };
 }
 

@@ -100,7 +100,7 @@ it('an import that would exceed a quota writes nothing, and imports and restores
 
 it('a restore into the cluster makes room first, and deletes nothing if its puts cannot succeed', async () => {
   await using rig = await RemedyRig.create();
-  const ctl = await startMember(rig, '--nospace-recovery=false');
+  const ctl = await startMember(rig, '--nospace-recovery=false', '--bcrypt-cost=4');
   const fill = (prefix: string, count: number, bytes: number) => {
     const file = `${rig.directory}/keys.json`;
     const entries = Array.from({ length: count }, (_, i) => [`k${i}`, 'x'.repeat(bytes)]);
@@ -134,4 +134,16 @@ it('a restore into the cluster makes room first, and deletes nothing if its puts
   await ctl(`quota set a/ --max-bytes ${needed}`);
   await ctl(apply);
   expect(await ctl('get a/ --prefix')).toBe(saved);
+
+  // The user may write only a/lost/, and so does not see the quota of a/.
+  await ctl('del a/lost/ --prefix');
+  await fill('a/lost/junk/', 70, 250);
+  for (const line of [
+    ...['role add a', 'role grant-permission a --prefix readwrite a/lost/', 'user add a:pw', 'user grant-role a a'],
+    ...['user add root:pw', 'auth enable'],
+  ])
+    await ctl(line);
+  const own = `--user=a:pw ${restore.replace('--prefix a/', '--prefix a/lost/')}`;
+  await ctl(`${own} ${/--plan .*/.exec(await ctl(`${own} --at latest`))![0]}`);
+  expect(await ctl('--user=root:pw get a/ --prefix')).toBe(saved);
 });

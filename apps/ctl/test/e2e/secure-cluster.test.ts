@@ -186,7 +186,7 @@ it("doctor's remedy for a shared setting works through settings.yml", async () =
   };
   await configure('audit-log: MEMBER.audit.log');
   const text = await advice();
-  const [, setting] = /"(.*?)".*settings.yml instead, run `kontikictl cluster configure`/.exec(text ?? '') ?? [];
+  const [, setting] = /"(.*?)".*settings.yml instead, .*`kontikictl cluster configure`/.exec(text ?? '') ?? [];
   await configure(setting ?? expect.unreachable(text));
   expect(await advice()).toBeUndefined();
 });
@@ -197,6 +197,8 @@ it("doctor's remedy for a member that has lost its data works with cluster add",
     const learner = spawnMember('m3');
     onTestFinished(() => void learner.kill('SIGKILL'));
     await expect.poll(async () => (await asAdmin(`member list ${PATIENCE}`)).stdout).toContain('started, m3');
+    const second = await withFolder(`cluster add m4=127.0.0.1:${(await freePorts(2)).join(':')}`);
+    expect(second.stderr).toMatch(/no further learner besides m3.*repeat this command/);
     if (learner.kill('SIGKILL')) await once(learner, 'exit');
   };
   expect(await withFolder(`cluster add m3=${address}`)).toMatchObject({ code: 0 });

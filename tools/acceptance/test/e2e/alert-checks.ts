@@ -10,7 +10,7 @@ function commandsOf(link: string): readonly string[] {
   return steps.map(({ commands }) => commands.join('\n'));
 }
 
-const [issueCertificate, configure, addCertificate, startPrometheus] = commandsOf('monitoring.md#set-up');
+const [issueCertificate, configure, startPrometheus] = commandsOf('monitoring.md#set-up');
 
 export const FUNCTIONS: string = readFileSync(new URL('alert-checks.sh', import.meta.url), 'utf8');
 
@@ -18,7 +18,6 @@ export const FUNCTIONS: string = readFileSync(new URL('alert-checks.sh', import.
 const WATCH = `${FUNCTIONS}
 ${issueCertificate}
 ${configure}
-${addCertificate}
 sed -i '/^ *for: /d; s/scrape_interval: 5s/scrape_interval: 2s/; s/: 5s/: 1s/' /etc/prometheus-kontiki/*.yml
 ${startPrometheus}`;
 

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { canCreateMachines } from '../../src/guides/machines.js';
+import { Runbook } from './alert-rig.js';
 import { DeployedMachines, MACHINES } from './deployed-machines.js';
 
 const DIR = `"ann's cluster"`;
@@ -136,6 +137,16 @@ describe.skipIf(!canCreateMachines())('cluster deploy', () => {
     await rig.run(`cp good.yml ${DIR}/settings.yml && ${DEPLOY} && kontikictl endpoint health`);
   });
 
+  it("puts the backup's previous settings back if it does not start", async () => {
+    const variables = () => readFileSync(rig.on('10.0.0.9', 'etc/default/kontiki-backup'), 'utf8');
+    const before = variables();
+    // No machine has that address.
+    await rig.run(`cp ${DIR}/deploy.yml good.yml; sed -i 's/127.0.0.1:2382/10.0.0.77:2382/' ${DIR}/deploy.yml`);
+    expect(await rig.run(DEPLOY, 1)).toMatch(/backup on 10.0.0.9 has exited[\s\S]*previous settings again/);
+    expect(variables()).toBe(before);
+    expect(await rig.run(`cp good.yml ${DIR}/deploy.yml && ${DEPLOY}`)).not.toContain('is stopped');
+  });
+
   it('starts a stopped member or backup only when it is named, and restarts no other meanwhile', async () => {
     await rig.run('ssh 10.0.0.3 systemctl stop kontikid; ssh 10.0.0.9 systemctl stop kontiki-backup');
     expect(await rig.run(DEPLOY, 1)).toMatch(/add --start backup[\s\S]*add --start m3/);
@@ -212,5 +223,12 @@ describe.skipIf(!canCreateMachines())('cluster deploy', () => {
       const text = await rig.run(`kontikictl cluster deploy --dir ${dir} --start m1,m2,m3 --overwrite`, 1);
       expect(text.match(/has no data in/g)).toHaveLength(3);
     }
+  });
+
+  it('founds another cluster after the steps for starting over', async () => {
+    const steps = /```shell\n([^`]*)/.exec(new Runbook('docs/reference/deploy.md#start-over').text)![1]!;
+    for (const machine of MACHINES) await rig.run(`ssh ${machine} "set -e; ${steps}"`);
+    await rig.run('kontikictl cluster init --dir second m1=10.0.0.1 --backup-machine 10.0.0.9');
+    expect(await rig.run('kontikictl cluster deploy --dir second')).toContain('The machines match the folder');
   });
 });

@@ -47,15 +47,35 @@ function forOwnerOf(directory: string, logger: Logger): FileSystem {
  */
 export async function openStorage(flags: Flags, location: string, logger: Logger = stderrLog()): Promise<Storage> {
   if (location === '') throw badArguments('the place of the backup is empty: name a directory, or s3://bucket/prefix');
-  if (!isUrl(location)) {
-    const unused = s3Flags.find(({ name }) => flags.isSet(name))?.name;
-    if (unused !== undefined) throw badArguments(`--${unused} is for s3://bucket/prefix, and ${location} is a path`);
+  const place = bucketOf(flags, location);
+  if (place === undefined) {
     if (/^(s3:|~\/)/.test(location) && !(await nodeFileSystem.exists(location))) {
       throw badArguments(
         `${location} is neither s3://bucket/prefix nor a path that the shell has expanded; for a directory write ./${location}`,
       );
     }
     return new DirectoryStorage(forOwnerOf(location, logger), location);
+  }
+  const { bucket, prefix, endpoint } = place;
+  const { createS3Client } = await import('../storage/s3-client.js');
+  const { S3Storage } = await import('../storage/s3-storage.js');
+  const client = await createS3Client({
+    endpoint,
+    addressingStyle: flags.text('s3-addressing-style'),
+    usesMetadataService: flags.isOn('s3-metadata-service'),
+  });
+  return new S3Storage(client, { bucket, prefix, logger });
+}
+
+/** @returns `undefined` for a path. @throws Exit */
+export function bucketOf(
+  flags: Flags,
+  location: string,
+): Readonly<Record<'bucket' | 'prefix' | 'endpoint', string>> | undefined {
+  if (!isUrl(location)) {
+    const unused = s3Flags.find(({ name }) => flags.isSet(name))?.name;
+    if (unused !== undefined) throw badArguments(`--${unused} is for s3://bucket/prefix, and ${location} is a path`);
+    return undefined;
   }
   const [, bucket, path = ''] = /^s3:\/\/([\w.-]+)(?:\/(.*))?$/.exec(location) ?? [];
   const folders = path.split('/').filter((folder) => folder !== '');
@@ -66,14 +86,7 @@ export async function openStorage(flags: Flags, location: string, logger: Logger
   if (endpoint !== '' && !(/^https?:\/\//.test(endpoint) && URL.canParse(endpoint))) {
     throw badArguments(`--s3-endpoint must be a URL such as https://s3.example.com, not ${endpoint}`);
   }
-  const { createS3Client } = await import('../storage/s3-client.js');
-  const { S3Storage } = await import('../storage/s3-storage.js');
-  const client = await createS3Client({
-    endpoint,
-    addressingStyle: flags.text('s3-addressing-style'),
-    usesMetadataService: flags.isOn('s3-metadata-service'),
-  });
-  return new S3Storage(client, { bucket, prefix: folders.map((folder) => `${folder}/`).join(''), logger });
+  return { bucket, prefix: folders.map((folder) => `${folder}/`).join(''), endpoint };
 }
 
 function stderrLog(): Logger {

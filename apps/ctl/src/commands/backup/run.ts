@@ -11,26 +11,14 @@ import { StatusLine } from '../../process/status-line.js';
 import { Session } from '../../session/session.js';
 import { prepare } from '../with-session.js';
 import { withReasons } from './exit-with.js';
-import { keepOf } from './flag-values.js';
+import { runOptionsOf } from './flag-values.js';
 
 /** Longer than any timer of a backup. */
 const DAY_MS = 24 * 60 * 60_000;
-/** Requests to object storage cost money. */
-const INTERVAL_MS = { directory: 1_000, s3: 10_000 };
 
 export const run: Run = withReasons(async (invocation) => {
   const { flags, host } = invocation;
-  const location = flags.text('to');
-  const once = flags.isOn('once');
-  const fullEveryMs = flags.number('full-every');
-  if (fullEveryMs <= 0) throw badArguments('--full-every must be more than 0');
-  const intervalMs = flags.isSet('interval')
-    ? flags.number('interval')
-    : INTERVAL_MS[isUrl(location) ? 's3' : 'directory'];
-  if (intervalMs <= 0) throw badArguments('--interval must be more than 0');
-  const unused = ['interval', 'listen-metrics'].find((name) => once && flags.isSet(name));
-  if (unused !== undefined) throw badArguments(`--${unused} does not go with --once`);
-  const keep = keepOf(flags);
+  const { location, once, fullEveryMs, intervalMs, keep } = runOptionsOf(flags);
   const encryptor = await openEncryptor(flags);
   const storage = await openStorage(flags, location);
   const { settings } = await prepare(invocation);

@@ -48,6 +48,7 @@ function optionsOf({ args, flags }: Invocation): DeployOptions {
     start: flags.list('start'),
     allowsDowntime: flags.isOn('allow-downtime'),
     allowsDowngrade: flags.isOn('allow-downgrade'),
+    sshUser: flags.text('ssh-user'),
     overwrites: flags.isOn('overwrite'),
   };
 }

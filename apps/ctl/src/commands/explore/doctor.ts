@@ -20,7 +20,7 @@ export const doctor: Run = explained(async (invocation) => {
     throw badArguments('doctor needs a --command-timeout of at least 2s');
   if (settings.endpoints.length === 0) throw badArguments('name at least one member with --endpoints');
   const folder = await folderOf(flags.text('cert'), settings.endpoints);
-  if (folder === undefined && flags.isOn('ssh'))
+  if (folder === undefined && (flags.isOn('ssh') || flags.isSet('ssh-user')))
     throw badArguments('--ssh needs the endpoints and a certificate of a cluster folder: run `. cluster/admin/env`');
   await using _tunnel = folder && (await openTunnel(invocation, folder));
   const timeoutMs = flags.isSet('command-timeout') ? flags.number('command-timeout') : DEFAULT_TIMEOUT_MS;

@@ -3,17 +3,20 @@
  */
 import { posix } from 'node:path';
 import { parseLongDuration } from '@kontiki/daemon/flags';
-import { BACKUP, DEPLOY_FILE, VARIABLES_FILE } from '../../cluster-folder/names.js';
+import { BACKUP, DEFAULT_BACKUP_METRICS, DEPLOY_FILE, VARIABLES_FILE } from '../../cluster-folder/names.js';
 import { parseSettings, unquoted } from '../../cluster-folder/settings-text.js';
 import { parseHost } from '../../formats/member-address.js';
 import { BACKUP_HOME, MEMBER_HOME } from '../plan/model.js';
 
 const DEFAULT_DESTINATION = '/var/lib/kontiki-backup';
-const DEFAULT_METRICS = '127.0.0.1:2382';
 const HOUR_MS = 3_600_000;
 const KEYS = ['machine', 'to', 'recipient', 'keep', 'metrics', 'variables', 'client', 'flags'] as const;
 /** The unit of the backup cannot write there, or sees a temporary directory. */
 const CLOSED = ['/boot', '/dev', '/etc', '/home', '/root', '/run', '/tmp', '/usr', '/var/tmp', MEMBER_HOME];
+/** A space may follow `=` only if one precedes it, as in the files of AWS. In a shell, it would end an empty value. */
+const ASSIGNMENT = /^(AWS_\w+|(?:https?|no)_proxy)(?:\s+=\s*|=)(?:'([^']*)'|"([^"]*)"|([^\s"';]*))(?:\s+|$)/i;
+/** A shell would replace these. */
+const NEEDS_SHELL = /^\$|\$[({]|[`\\]/;
 
 export interface BackupSettings {
   /** A member's name, or a destination for `ssh`. */
@@ -43,7 +46,7 @@ backup-recipient: ${JSON.stringify(recipients)}
 # For how long every change can be undone.
 backup-keep: 7d
 # Where Prometheus scrapes it, without TLS.
-backup-metrics: ${DEFAULT_METRICS}
+backup-metrics: ${DEFAULT_BACKUP_METRICS}
 # For s3://: a file in this folder with lines such as AWS_ACCESS_KEY_ID=… Without keys, the machine's instance role is used.
 ${variables === '' ? `# backup-variables: ${VARIABLES_FILE}` : `backup-variables: ${variables}`}
 # The client in this folder whose certificate it uses.
@@ -54,8 +57,17 @@ backup-client: ${BACKUP}
 }
 
 /** @returns `undefined` if the text has no settings. @throws Error */
-export function parseDeploySettings(text: string): BackupSettings | undefined {
-  const settings = parseSettings(text);
+export function parseDeploySettings(text: string, warn?: (sentence: string) => void): BackupSettings | undefined {
+  // Other messages quote the values.
+  const secret = text.split('\n').findIndex((line) => /^(?!\s*#).*AGE-SECRET-KEY-/i.test(line));
+  if (secret >= 0)
+    throw new Error(`line ${secret + 1} has a secret key: give its public key, which \`age-keygen -y\` prints`);
+  const settings = parseSettings(text, ({ key, line, isSame }) => {
+    // Whoever has the first key could not decrypt the backup.
+    if (key === 'backup-recipient' && !isSame)
+      throw new Error(`line ${line} repeats ${key}: list all recipients in one line, as in [age1…, age1…]`);
+    warn?.(`line ${line} repeats ${key}, and the last value counts`);
+  });
   if (settings.size === 0) return undefined;
   const known = KEYS.map((key) => `backup-${key}`);
   const unknown = [...settings.keys()].find((key) => !known.includes(key));
@@ -68,7 +80,7 @@ export function parseDeploySettings(text: string): BackupSettings | undefined {
     to: one('to') || DEFAULT_DESTINATION,
     recipients: list('recipient').filter((each) => each !== ''),
     keep: one('keep') || '7d',
-    metrics: one('metrics') || DEFAULT_METRICS,
+    metrics: one('metrics') || DEFAULT_BACKUP_METRICS,
     variables: one('variables'),
     client: one('client') || BACKUP,
     flags: list('flags').filter((each) => each !== ''),
@@ -81,10 +93,13 @@ function checkBackup({ machine, to, recipients, keep, metrics, variables, flags 
   if (machine === '') throw new Error('backup-machine is missing: name a member, or a host that ssh can reach');
   parseHost(machine.replace(/^\w[\w.-]*@/, ''));
   if (recipients.length === 0) throw new Error('backup-recipient is missing: `age-keygen` creates a key');
+  if (parseLongDuration(keep) === undefined)
+    throw new Error(`backup-keep must be a number of days or hours, as in 14d or 12h, not ${keep}`);
   // 7m are minutes, and would prune nearly everything.
   if ((parseLongDuration(keep) ?? 0) < HOUR_MS)
     throw new Error(`backup-keep must be at least 1h, as in 7d, not ${keep}`);
-  if (!/:\d+$/.test(metrics)) throw new Error(`backup-metrics must be an address such as ${DEFAULT_METRICS}`);
+  if (!/^[^/]*:\d+$/.test(metrics) || Number(metrics.split(':').at(-1)) > 65_535)
+    throw new Error(`backup-metrics must be an address such as ${DEFAULT_BACKUP_METRICS}`);
   const word = flags.find((flag) => !flag.startsWith('--'));
   if (word !== undefined)
     throw new Error(`backup-flags has ${word}: write each flag as one word, such as --keep-weekly=8`);
@@ -102,17 +117,32 @@ export function isBucket(to: string): boolean {
   return to.startsWith('s3://');
 }
 
-/** Reads lines such as `export AWS_REGION="eu-west-1"`. @throws Error */
-export function parseVariables(text: string): Readonly<Record<string, string>> {
-  const pairs = text.split(/\r\n?|\n/).flatMap((line, i) => {
-    if (/^\s*(?:#|$)/.test(line)) return [];
-    const [, name, , value] =
-      /^\s*(?:export\s+)?(AWS_\w+|(?:https?|no)_proxy)\s*=\s*(["']?)(.*)\2\s*$/i.exec(line) ?? [];
-    // The line may be a secret.
-    if (name === undefined) throw new Error(`line ${i + 1} is not of the form AWS_NAME=VALUE`);
-    return [[/^aws/i.test(name) ? name.toUpperCase() : name, value!.trim()]];
-  });
-  return Object.fromEntries(pairs);
+/** Reads lines such as `export AWS_REGION="eu-west-1" AWS_PROFILE=a # comment`. @throws Error */
+export function parseVariables(text: string, warn?: (sentence: string) => void): Readonly<Record<string, string>> {
+  const variables: Record<string, string> = {};
+  for (const [i, line] of text.split(/\r\n?|\n/).entries()) {
+    let rest = line.trim().replace(/^export\s+/, '');
+    while (!/^(?:#|$)/.test(rest)) {
+      const [all, given, single, double, plain] = ASSIGNMENT.exec(rest) ?? [];
+      // The line may be a secret.
+      if (all === undefined || NEEDS_SHELL.test(double ?? plain ?? '')) {
+        throw new Error(
+          `line ${i + 1} is not of the form AWS_NAME=VALUE: put a value with spaces or special characters in single quotes`,
+        );
+      }
+      const name = /^aws/i.test(given!) ? given!.toUpperCase() : given!;
+      if (name in variables) warn?.(`line ${i + 1} repeats ${name}, and the last value counts`);
+      variables[name] = single ?? double ?? plain ?? '';
+      rest = rest.slice(all.length);
+    }
+  }
+  if (!variables['AWS_ACCESS_KEY_ID'] !== !variables['AWS_SECRET_ACCESS_KEY'])
+    throw new Error('it needs both AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or neither');
+  const url = Object.keys(variables).find(
+    (name) => name.startsWith('AWS_ENDPOINT_URL') && !/^(?:https?:\/\/.|$)/.test(variables[name]!),
+  );
+  if (url !== undefined) throw new Error(`${url} must be a URL such as https://s3.example.com`);
+  return variables;
 }
 
 /** How `kontikictl backup` is run on the backup's machine. */

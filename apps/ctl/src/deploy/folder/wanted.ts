@@ -1,6 +1,7 @@
 /*
  * Reads from the cluster folder what each machine should have.
  */
+
 import { randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { readdir, readFile, stat } from 'node:fs/promises';
@@ -8,6 +9,7 @@ import { join, posix, resolve, sep } from 'node:path';
 import { decodeText } from '@kontiki/daemon/flags';
 import { commonNameOf, readCertificates } from '@kontiki/daemon/tls';
 import { lastDelivery } from '../../administration/delivery.js';
+import { isSameAuthority } from '../../certificates/chain.js';
 import type { ClusterFolder, Holder } from '../../cluster-folder/cluster-folder.js';
 import { readOwnCertificate } from '../../cluster-folder/holder-files.js';
 import { BACKUP, DEPLOY_FILE, DEPLOYMENTS_FILE } from '../../cluster-folder/names.js';
@@ -45,10 +47,11 @@ export interface FolderContents extends Wanted {
 export async function readWanted(folder: ClusterFolder, leaving: readonly string[] = []): Promise<FolderContents> {
   const { members } = folder.state;
   const managed = members.filter(({ name }) => existsSync(folder.at(name)));
-  const { texts, notes } = await configuredTexts(
+  const { texts, notes: ofMembers } = await configuredTexts(
     folder,
     managed.map(({ name }) => name),
   );
+  const notes = [...ofMembers];
   const services: Service[] = [];
   for (const { name, clientUrl } of managed) {
     const [machine, directory, source] = [hostOf(clientUrl), `${MEMBER_HOME}/${name}`, folder.at(name)];
@@ -76,13 +79,13 @@ export async function readWanted(folder: ClusterFolder, leaving: readonly string
     command: (words: string) => folder.command(words),
   };
   const settings = existsSync(folder.at(DEPLOY_FILE))
-    ? await readWith(folder.at(DEPLOY_FILE), parseDeploySettings)
+    ? await readWith(folder.at(DEPLOY_FILE), readDeploySettings, notes)
     : undefined;
   if (settings === undefined) return common;
   if (members.some(({ name }) => name === BACKUP))
     throw new Error(`a member is named backup: delete ${folder.at(DEPLOY_FILE)}`);
   const storage =
-    settings.variables === '' ? {} : await readWith(resolve(folder.path, settings.variables), parseVariables);
+    settings.variables === '' ? {} : await readWith(resolve(folder.path, settings.variables), parseVariables, notes);
   const command = backupCommand(
     settings,
     members.filter(({ name }) => !leaving.includes(name)).map(({ clientUrl }) => clientUrl),
@@ -99,15 +102,33 @@ export async function readWanted(folder: ClusterFolder, leaving: readonly string
     ...{ role: 'backup', name: BACKUP, directory: BACKUP_HOME, source },
     machine: services.find(({ name, machine }) => name === host || machine === host)?.machine ?? settings.machine,
     files: files.set(BACKUP_VARIABLES, Buffer.from(variablesText(command))),
+    metrics: settings.metrics,
     renewedHash: certificate && (await checkHolder(folder, client)),
     dataDirectory: isBucket(settings.to) ? undefined : settings.to,
   });
   return { ...common, backup: { ...settings, command }, backupUser: certificate && commonNameOf(certificate) };
 }
 
+async function readDeploySettings(text: string, warn: (sentence: string) => void): Promise<BackupSettings | undefined> {
+  const settings = parseDeploySettings(text, warn);
+  if (settings === undefined) return undefined;
+  const { ageEncryptor } = await import('../../backup/storage/age.js');
+  ageEncryptor([
+    ...settings.recipients,
+    ...settings.flags.flatMap((flag) => /^--recipient=(.*)/.exec(flag)?.[1]?.split(',') ?? []),
+  ]);
+  return settings;
+}
+
 /** A member must never get a certificate with which it cannot start. */
 async function checkHolder(folder: ClusterFolder, holder: Holder): Promise<string | undefined> {
   await readOwnCertificate(folder, holder, await folder.trustedBy('member'));
+  const signer = await folder.authorityChain(folder.state.signer);
+  const trusted = await readCertificates(holder.caFile).catch(() => []);
+  if (!trusted.some((ca) => signer.some((each) => isSameAuthority(ca, each)))) {
+    const source = folder.at('ca', folder.state.signer, 'ca.crt');
+    throw new Error(`${holder.caFile} is damaged, or lacks the cluster's CA: replace it with a copy of ${source}`);
+  }
   return (await lastDelivery(folder, holder.name))?.sha256;
 }
 
@@ -153,14 +174,22 @@ async function readFiles(
     const status = isWanted(file) ? await stat(path) : undefined;
     if (!status?.isFile()) continue;
     if (status.size > MAX_FILE_BYTES) throw new Error(`${path} is too large for a setting or a key: move it away`);
+    if (file.endsWith('.crt') && file !== 'ca.crt') await readCertificates(path);
     files.set(`${directory}/${file}`, await readFile(path));
   }
   return files;
 }
 
-async function readWith<T>(file: string, parse: (text: string) => T): Promise<T> {
+/** @param notes  gets the warnings */
+async function readWith<T>(
+  file: string,
+  parse: (text: string, warn: (sentence: string) => void) => T | Promise<T>,
+  notes: string[] = [],
+): Promise<T> {
   try {
-    return parse(decodeText(await readFile(file)));
+    return await parse(decodeText(await readFile(file)), (sentence) =>
+      notes.push(`Warning about ${file}: ${sentence}.`),
+    );
   } catch (cause) {
     throw new Error(`${file} cannot be used: ${(cause as Error).message}`, { cause });
   }

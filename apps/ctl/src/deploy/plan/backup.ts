@@ -3,6 +3,10 @@ import { isFirstStart, isRestartPending, requiresRestart, updateSteps } from './
 import type { Situation } from './situation.js';
 import type { Plan, Step } from './steps.js';
 
+const MIN_FREE_BYTES = 2 ** 20;
+/** Even a quiet cluster gets a restore point each minute. */
+const MAX_LAG_SECONDS = 300;
+
 /**
  * Updates and starts the backup service.
  *
@@ -50,6 +54,17 @@ export function planBackup(situation: Situation, earlier: readonly Step[], creat
     // With a pending restart, it has failed instead of being stopped on purpose.
     const list = facts.record?.pending === undefined ? warnings : left;
     list.push(`${title} is stopped. To start it, add --start ${service.name}`);
+  }
+  const { freeBytes = Infinity, lagSeconds = 0 } = isDue ? {} : facts;
+  if (freeBytes < MIN_FREE_BYTES) {
+    left.push(
+      `${title} cannot record, because the disk of ${service.dataDirectory} is full. Make room there, or change backup-to in ${DEPLOY_FILE}`,
+    );
+  } else if (lagSeconds > MAX_LAG_SECONDS) {
+    const minutes = Math.floor(lagSeconds / 60);
+    warnings.push(
+      `${title} has recorded nothing for ${minutes} minutes. Run \`journalctl --unit kontiki-backup\` there`,
+    );
   }
   if (isFirst && !createsUser) {
     warnings.push(`${title} is new. If an earlier backup was lost, its restore points are gone`);

@@ -27,6 +27,8 @@ export function describeStep(step: Step): string {
     }
     case 'restart':
       return `${where}: restart`;
+    case 'enable-unit':
+      return `${where}: enable its unit, so that it starts after a reboot`;
     case 'enable-auth':
       return 'enable authentication';
     case 'start-backup':

@@ -28,6 +28,8 @@ export interface Service {
   /** A member's data directory, or a backup's directory. */
   readonly dataDirectory?: string | undefined;
   readonly walDirectory?: string;
+  /** The address of the backup's metrics. */
+  readonly metrics?: string;
 }
 
 export interface Wanted {
@@ -52,7 +54,7 @@ export interface DeployRecord {
   /** The hashes that each file may have: two while it is being replaced. */
   readonly files: Readonly<Record<string, readonly string[]>>;
   /** Where the backup was last started. */
-  readonly destination?: string;
+  readonly destination?: string | undefined;
   /** Present until the service is known to work with its files and programs. */
   readonly pending?: Pending | undefined;
 }
@@ -62,6 +64,8 @@ export interface Pending {
   readonly invocation?: string;
   /** The config.yml to put back if the restart fails. */
   readonly previousConfig?: string | undefined;
+  /** The same for the backup's variables, and the destination that they name. */
+  readonly previousBackup?: { readonly variables: string; readonly destination?: string | undefined } | undefined;
   /** The backup has never run here, so nobody can have stopped it. */
   readonly isFirstStart?: boolean;
 }
@@ -73,6 +77,8 @@ export interface UnitState {
   readonly invocation: string;
   /** Whether it starts when the machine boots. */
   readonly isEnabled: boolean;
+  /** What the process has told systemd last, such as `waiting for a quorum`. */
+  readonly status?: string;
 }
 
 /** The file of `--package`, as one machine sees it. */
@@ -92,7 +98,7 @@ export interface PackageFacts {
 export interface Facts extends UnitState {
   /** Those of the service's files that exist. */
   readonly hashes: ReadonlyMap<string, string>;
-  /** The contents of config.yml and the certificates. */
+  /** The contents of config.yml, the certificates and the backup's variables. */
   readonly texts: ReadonlyMap<string, string>;
   readonly record?: DeployRecord | undefined;
   /** The program, unit or user that the machine lacks. */
@@ -106,6 +112,17 @@ export interface Facts extends UnitState {
   readonly dataDirectories: readonly string[];
   /** The file system of `dataDirectory`. */
   readonly device: string;
+  /** Of a running backup: the room in its directory, and the age of its newest restore point. */
+  readonly freeBytes?: number | undefined;
+  readonly lagSeconds?: number | undefined;
+}
+
+/** How much of its limits a running member uses. */
+export interface Usage {
+  readonly quota: { readonly usedBytes: number; readonly limitBytes: number };
+  readonly memory: { readonly usedBytes: number; readonly limitBytes: number };
+  /** The types of the cluster's active alarms. */
+  readonly alarms: readonly string[];
 }
 
 /** What a cluster that has a quorum says about itself. */
@@ -130,6 +147,8 @@ export interface Found {
   /** The names of the members that are ready. */
   readonly ready: ReadonlySet<string>;
   readonly cluster?: ClusterFacts | undefined;
+  /** By the name of the member. */
+  readonly usage?: ReadonlyMap<string, Usage>;
 }
 
 export interface DeployOptions {
@@ -140,6 +159,8 @@ export interface DeployOptions {
   readonly allowsDowntime: boolean;
   readonly allowsDowngrade: boolean;
   readonly overwrites: boolean;
+  /** For the commands that a refusal prints. */
+  readonly sshUser?: string;
 }
 
 export function hashOf(content: string | Uint8Array): string {

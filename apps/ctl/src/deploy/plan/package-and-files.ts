@@ -3,7 +3,16 @@
  */
 import { changedFiles, needsRestart } from './files.js';
 import { mayBootstrap, withoutBootstrap } from './member-config.js';
-import { configOf, configPathOf, type DeployRecord, hashOf, type Service, type Wanted } from './model.js';
+import {
+  BACKUP_VARIABLES,
+  configOf,
+  configPathOf,
+  type DeployRecord,
+  hashOf,
+  type Pending,
+  type Service,
+  type Wanted,
+} from './model.js';
 import type { Situation, Target } from './situation.js';
 import type { Step } from './steps.js';
 
@@ -37,6 +46,7 @@ export function updateSteps(
       .map((each) => each.service);
     steps.push({ kind: 'install', service, version: facts.package.version, running });
   }
+  if (isRunning && !facts.isEnabled && options.filesOnly === undefined) steps.push({ kind: 'enable-unit', service });
   const files = changedFiles(service, facts);
   const { record } = facts;
   // The machine must not forget that its cluster may be running.
@@ -48,8 +58,19 @@ export function updateSteps(
   // Only a full run has checked that the old file is safe to start with.
   const previous = options.filesOnly === undefined && stage === 'founded' && target.isReady ? config : undefined;
   const previousConfig = record?.pending?.previousConfig ?? (previous && withoutBootstrap(previous));
-  const pending = isFirstStart(target) ? { isFirstStart: true } : restarts ? { previousConfig } : undefined;
+  const pending = isFirstStart(target)
+    ? { isFirstStart: true }
+    : restarts
+      ? { previousConfig, ...previousBackup(situation, target) }
+      : undefined;
   return [...steps, { kind: 'copy', service, files, stage: nextStage, pending }];
+}
+
+/** The settings with which the backup has last worked. */
+function previousBackup({ options }: Situation, { facts: { record, state, texts } }: Target): Pending {
+  const variables = texts.get(BACKUP_VARIABLES);
+  if (variables === undefined || state !== 'active' || options.filesOnly !== undefined) return {};
+  return { previousBackup: record?.pending?.previousBackup ?? { variables, destination: record?.destination } };
 }
 
 /** Whether these steps change something that the running service reads only at its start. */

@@ -1,22 +1,28 @@
 /*
  * The reasons for which a deployment changes nothing. Each sentence names its remedy.
  */
+
 import { posix } from 'node:path';
 import { shellWord } from '@kontiki/diagnosis/shell';
 import { isSameAuthority } from '../../certificates/chain.js';
 import { DEPLOY_FILE, SETTINGS_FILE } from '../../cluster-folder/names.js';
 import { isSetAside } from './data-directories.js';
 import { certificatesIn, unknownFiles } from './files.js';
+import { loweredLimit } from './limits.js';
 import { differences, forcesNewCluster, identityChanges, mayBootstrap, settingOf } from './member-config.js';
 import { BACKUP_VARIABLES, configOf, configPathOf, MEMBER_HOME } from './model.js';
 import type { Situation, Target } from './situation.js';
 
 type Rule = (target: Target, situation: Situation) => string | undefined;
 
+const START_OVER = 'docs/reference/deploy.md#start-over';
+
 export function refusalsOf(situation: Situation): readonly string[] {
   const ofMachines = situation.targets.flatMap((target) => {
     const isMember = target.service.role === 'member';
-    const rules = isMember ? [otherCluster, programs, dangerousSetting, outdated, lostData] : [programs, outdated];
+    const rules = isMember
+      ? [otherCluster, programs, dangerousSetting, outdated, lostData, loweredLimit]
+      : [programs, outdated];
     // The first cause often explains the others.
     const reason = rules.map((rule) => rule(target, situation)).find((each) => each !== undefined);
     return reason === undefined ? [] : [`${target.title} ${reason}`];
@@ -41,7 +47,7 @@ const otherCluster: Rule = (
   { wanted, options, cluster, members, isFounded },
 ) => {
   const { data, record, configFile, dataDirectories, texts } = facts;
-  const remedy = 'Check the address. If that data is not needed, stop kontikid there and move the data away';
+  const remedy = `Check the address. If that cluster is not needed, see ${START_OVER}`;
   if (isRunning && posix.resolve(MEMBER_HOME, configFile) !== configPathOf(service)) {
     return `runs a member that does not use ${configPathOf(service)}. ${remedy}`;
   }
@@ -125,17 +131,24 @@ const outdated: Rule = ({ service, facts, config }, { wanted, options }) => {
   const lines = paths.flatMap((path) => {
     if (path === BACKUP_VARIABLES) return [`put the settings of ${path} into ${DEPLOY_FILE}, and add --overwrite`];
     const target = shellWord(`${service.source}${path.slice(service.directory.length)}`);
-    const fetch = `ssh ${service.machine} sudo cat ${shellWord(shellWord(path))} > ${target}`;
-    if (path !== configPathOf(service) || config === undefined) return [fetch];
+    const login = `${options.sshUser ? `-l ${shellWord(options.sshUser)} ` : ''}${service.machine}`;
+    if (path !== configPathOf(service) || config === undefined) return [fetchCommand(login, path, target)];
     return differences(configOf(service), config).map(({ key, before, after }) => {
       const change = after === '' ? `delete ${key}` : `set ${key}: ${JSON.stringify(after)}`;
       return `${change} in ${SETTINGS_FILE} or ${target} (the folder has ${before === '' ? 'none' : JSON.stringify(before)})`;
     });
   });
-  return [cause, ...lines.map((line) => `  ${line}`), "To replace them with the folder's files, add --overwrite"].join(
-    '\n',
-  );
+  const replace = "To replace them with the folder's files, add --overwrite";
+  const remedy = isBehind ? `${replace}. If they are of an earlier cluster, see ${START_OVER}` : replace;
+  return [cause, ...lines.map((line) => `  ${line}`), remedy].join('\n');
 };
+
+/** sudo gets a terminal at which to ask for a password. The folder's file is replaced only by a complete copy. */
+function fetchCommand(login: string, path: string, target: string): string {
+  const copy = shellWord(`umask 077; sudo cat ${shellWord(path)} > .kontiki-copy`);
+  const fetch = `(umask 077; ssh ${login} 'cat .kontiki-copy && rm .kontiki-copy' > ${target}~)`;
+  return `ssh -t ${login} ${copy} && ${fetch} && mv ${target}~ ${target}`;
+}
 
 const lostData: Rule = ({ service, facts: { data }, member }, { options, cluster, members, isFounded }) => {
   if (!isFounded || options.filesOnly !== undefined) return undefined;
@@ -147,7 +160,8 @@ const lostData: Rule = ({ service, facts: { data }, member }, { options, cluster
   if (data !== undefined || member?.hasStarted === false) return undefined;
   const withoutQuorum = members.some(({ facts }) => facts.data) ? 'lose-the-quorum.md' : 'back-up-and-restore.md';
   const guide = cluster === undefined ? withoutQuorum : 'lose-a-member.md';
-  return `has no data in ${service.dataDirectory}, although the cluster has been founded. Mount its disk. If the data is lost, see docs/guides/${guide}`;
+  const anew = members.some(({ facts }) => facts.data) ? '' : `. For a new cluster, see ${START_OVER}`;
+  return `has no data in ${service.dataDirectory}, although the cluster has been founded. Mount its disk. If the data is lost, see docs/guides/${guide}${anew}`;
 };
 
 function clusterRefusal({ wanted, options, cluster, members, unreachable, isFounded }: Situation): string | undefined {

@@ -10,6 +10,7 @@ import {
   type Facts,
   type Found,
   type Service,
+  type Usage,
   type Wanted,
 } from './model.js';
 
@@ -31,6 +32,7 @@ export interface Situation {
   readonly wanted: Wanted;
   readonly options: DeployOptions;
   readonly cluster: ClusterFacts | undefined;
+  readonly usage: ReadonlyMap<string, Usage>;
   /** With `--files-only`, the named ones. */
   readonly targets: readonly Target[];
   readonly members: readonly Target[];
@@ -39,7 +41,11 @@ export interface Situation {
   readonly isFounded: boolean;
 }
 
-export function situationOf(wanted: Wanted, { facts: all, ready, cluster }: Found, options: DeployOptions): Situation {
+export function situationOf(
+  wanted: Wanted,
+  { facts: all, ready, cluster, usage = new Map() }: Found,
+  options: DeployOptions,
+): Situation {
   const selected = wanted.services.filter(({ name }) => options.filesOnly?.includes(name) ?? true);
   const targets = selected.flatMap((service): Target[] => {
     const { name, machine } = service;
@@ -63,6 +69,7 @@ export function situationOf(wanted: Wanted, { facts: all, ready, cluster }: Foun
     wanted,
     options,
     cluster,
+    usage,
     targets,
     members: targets.filter(({ service }) => service.role === 'member'),
     unreachable: selected.filter(({ name }) => !all.has(name)),

@@ -27,6 +27,8 @@ export type Step =
   /** Starts `services`, and waits until they and `awaited` are ready. */
   | { readonly kind: 'start'; readonly services: readonly Service[]; readonly awaited: readonly Service[] }
   | { readonly kind: 'restart'; readonly service: Service }
+  /** Makes a running service start after a reboot. */
+  | { readonly kind: 'enable-unit'; readonly service: Service }
   | { readonly kind: 'enable-auth' }
   | { readonly kind: 'start-backup'; readonly service: Service; readonly isFirst: boolean };
 

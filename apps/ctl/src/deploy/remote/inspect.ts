@@ -1,9 +1,12 @@
 /*
  * Reads what a machine has of one service. It changes nothing.
  */
+
 import { metadataOfSegment } from '@kontiki/datadir';
 import { parseSettings } from '../../cluster-folder/settings-text.js';
+import { hostOf, portOf } from '../../formats/member-address.js';
 import {
+  BACKUP_VARIABLES,
   configPathOf,
   type DeployRecord,
   type Facts,
@@ -32,7 +35,9 @@ type Questions = Readonly<Record<string, Call>>;
 export async function inspect(shell: RemoteShell, service: Service, debian?: Uint8Array): Promise<Facts> {
   const { role, files, dataDirectory = '/', walDirectory = '' } = service;
   const paths = [...files.keys()];
-  const readable = paths.filter((path) => path === configPathOf(service) || path.endsWith('.crt'));
+  const readable = paths.filter(
+    (path) => [configPathOf(service), BACKUP_VARIABLES].includes(path) || path.endsWith('.crt'),
+  );
   const answers = await ask(shell, {
     ...Object.fromEntries(paths.map((path) => [`hash ${path}`, ['hash_of', path]])),
     ...Object.fromEntries(readable.map((path) => [`text ${path}`, ['text_of', path]])),
@@ -40,6 +45,7 @@ export async function inspect(shell: RemoteShell, service: Service, debian?: Uin
     unit: ['unit_state', UNITS[role]],
     missing: ['missing', PROGRAMS[role]],
     device: ['device_of', dataDirectory],
+    ...(role === 'backup' && service.dataDirectory !== undefined && { free: ['free_bytes', dataDirectory] }),
     ...(role === 'member' && {
       variables: ['text_of', MEMBER_VARIABLES],
       data: ['data_files', dataDirectory, walDirectory],
@@ -64,11 +70,21 @@ export async function inspect(shell: RemoteShell, service: Service, debian?: Uin
     data: text('data') === '' ? undefined : (metadataOfSegment(answers.get('segment')!) ?? {}),
     dataDirectories: linesOf(text('directories')),
     device: text('device'),
+    freeBytes: text('free') === '' ? undefined : Number(text('free')),
   };
 }
 
 export async function unitState(shell: RemoteShell, service: Service): Promise<UnitState> {
   return parseUnit((await shell.run(scriptOf(functions, ['unit_state', UNITS[service.role]]))).toString());
+}
+
+/** Those of the URLs to which the machine cannot connect. */
+export async function closedUrls(shell: RemoteShell, urls: readonly string[]): Promise<readonly string[]> {
+  const answers = await ask(
+    shell,
+    Object.fromEntries(urls.map((url) => [url, ['can_connect', hostOf(url), portOf(url)]])),
+  );
+  return urls.filter((url) => answers.get(url)!.length === 0);
 }
 
 async function inspectPackage(shell: RemoteShell, debian: Uint8Array): Promise<PackageFacts> {
@@ -101,6 +117,7 @@ function parseUnit(text: string): UnitState {
     state: isCrashed ? 'crashed' : (states[property('ActiveState')] ?? 'starting'),
     invocation: property('InvocationID'),
     isEnabled: property('UnitFileState') === 'enabled',
+    status: property('StatusText'),
   };
 }
 

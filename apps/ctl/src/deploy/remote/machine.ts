@@ -9,14 +9,29 @@ import { type Call, scriptOf } from './script.js';
 import change from './scripts/change.sh?raw';
 
 const LOG_LINES = 15;
+const APT_LOCK_SECONDS = 300;
 
 export async function writeRecord(shell: RemoteShell, { role }: Service, record: DeployRecord): Promise<void> {
   const text = `${JSON.stringify({ format: RECORD_FORMAT, ...record }, undefined, 2)}\n`;
   await shell.run(scriptOf(change, ['replace_file', `${RECORDS}/${role}.json`]), Buffer.from(text));
 }
 
-export async function installPackage(shell: RemoteShell, debian: Uint8Array): Promise<void> {
-  await shell.run(scriptOf(change, ['install_package']), debian);
+/** @param report  gets a sentence if another program has the lock of the package manager */
+export async function installPackage(
+  shell: RemoteShell,
+  debian: Uint8Array,
+  report?: (sentence: string) => void,
+): Promise<void> {
+  await shell.run(scriptOf(change, ['install_package', 0]), debian).catch((error: Error) => {
+    const cause = /Could not get lock.*/.exec(error.message)?.[0];
+    if (cause === undefined) throw error;
+    report?.(`Waiting up to ${APT_LOCK_SECONDS} s for apt on ${shell.target.machine}: ${cause}`);
+    return shell.run(scriptOf(change, ['install_package', APT_LOCK_SECONDS]), debian);
+  });
+}
+
+export async function enableUnit(shell: RemoteShell, { role }: Service): Promise<void> {
+  await shell.run(scriptOf('', ['systemctl', 'enable', '--quiet', UNITS[role]]));
 }
 
 /** Writes files of the service, and makes its unit use them. */

@@ -21,11 +21,21 @@ export async function hasRecorded(
   { metrics }: BackupSettings,
   sinceSeconds: number,
 ): Promise<boolean> {
+  return (await newestPointSeconds(shell, metrics)) >= sinceSeconds;
+}
+
+/** The age of the service's newest restore point; `undefined` if it tells none. */
+export async function lagSecondsOf(shell: RemoteShell, metrics: string): Promise<number | undefined> {
+  const seconds = await newestPointSeconds(shell, metrics);
+  return seconds > 0 ? Number(await shell.run('date +%s')) - seconds : undefined;
+}
+
+async function newestPointSeconds(shell: RemoteShell, metrics: string): Promise<number> {
   const [, host, port] = /^\[?(.*?)\]?:(\d+)$/.exec(metrics)!;
   const script = scriptOf(functions, ['backup_metrics', host || '127.0.0.1', port!]);
   // It does not listen yet.
   const text = await shell.run(script).catch(() => '');
-  return Number(/^kontiki_backup_newest_point_timestamp_seconds (\S+)/m.exec(text.toString())?.[1]) >= sinceSeconds;
+  return Number(/^kontiki_backup_newest_point_timestamp_seconds (\S+)/m.exec(text.toString())?.[1]);
 }
 
 /** Reads all files of the backup, as the service's user. @returns the verdict. @throws Error */

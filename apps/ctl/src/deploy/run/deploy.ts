@@ -1,4 +1,5 @@
 import type { ClusterFolder } from '../../cluster-folder/cluster-folder.js';
+import { writeScrapeConfig } from '../../cluster-folder/scrape-config.js';
 import type { Invocation } from '../../command-line/command.js';
 import { addDeployments, createDeploymentId, type FolderContents } from '../folder/wanted.js';
 import { describeStep } from '../plan/describe.js';
@@ -41,6 +42,7 @@ export async function runDeployment(invocation: Invocation, request: DeployReque
   const recorded = isCurrent ? [...facts.values()].flatMap(({ record }) => record?.deployment ?? []) : [];
   const id = createDeploymentId();
   await addDeployments(folder, [...recorded, ...(plan.steps.length > 0 ? [id] : [])]);
+  await writeScrapeConfig(folder.path, folder.state.members);
   const deployment = new Deployment({ ...request, id, invocation, facts, shells: machines.shells, cluster });
   await performSteps(host, plan.steps, deployment);
   if (options.filesOnly === undefined && plan.left.length === 0) await recordTunnel(invocation, folder);

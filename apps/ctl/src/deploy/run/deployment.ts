@@ -5,13 +5,16 @@
 import { assert } from '@kontiki/std';
 import { enableAuthentication } from '../../administration/enable-authentication.js';
 import type { ClusterFolder } from '../../cluster-folder/cluster-folder.js';
+import { DEPLOY_FILE } from '../../cluster-folder/names.js';
 import type { Invocation } from '../../command-line/command.js';
 import { replaceFile } from '../../files/durable-files.js';
+import { portOf } from '../../formats/member-address.js';
 import { saveSnapshotFile } from '../../snapshot/download.js';
 import type { FolderContents } from '../folder/wanted.js';
 import { describeStep, SNAPSHOT_FILE } from '../plan/describe.js';
 import { mayBootstrap } from '../plan/member-config.js';
 import {
+  BACKUP_VARIABLES,
   configOf,
   configPathOf,
   type DeployOptions,
@@ -23,10 +26,11 @@ import {
 } from '../plan/model.js';
 import { keepsQuorum } from '../plan/quorum.js';
 import type { Step } from '../plan/steps.js';
-import { unitState } from '../remote/inspect.js';
+import { closedUrls, unitState } from '../remote/inspect.js';
 import {
   copyFiles,
   createBackupDirectory,
+  enableUnit,
   installPackage,
   lastLogLines,
   restartUnit,
@@ -36,14 +40,14 @@ import type { RemoteShell } from '../remote/remote-shell.js';
 import { hasRecorded, tryBackupKey, verifyBackup } from './backup-checks.js';
 import type { Performer } from './perform.js';
 import type { TunnelledCluster } from './tunnelled-cluster.js';
+import { Waiting } from './waiting.js';
 
 const POLL_MS = 500;
 /** A record passes through them in this order. */
 const STAGES: readonly DeployRecord['stage'][] = ['copied', 'founding', 'founded'];
-const LATE = {
-  member: 'is not ready in time. Check that the members reach each other at their peer ports, or raise --wait',
-  backup: 'has recorded nothing in time. Check that it reaches the members and its destination, or raise --wait',
-} as const;
+const AWAITED = { member: 'to be ready', backup: 'to record a restore point' } as const;
+/** What a member tells systemd while it has no leader. systemd ends it after 90 s of that. */
+const NO_QUORUM = 'waiting for a quorum';
 
 export interface DeploymentContext {
   readonly id: string;
@@ -62,6 +66,8 @@ export class Deployment implements Performer<Step> {
   readonly #context: DeploymentContext;
   /** Those that this run has written. */
   readonly #records: Map<string, DeployRecord> = new Map();
+  /** The types of the alarms that were active before the first restart. */
+  #oldAlarms: readonly string[] | undefined;
 
   constructor(context: DeploymentContext) {
     this.#context = context;
@@ -87,7 +93,11 @@ export class Deployment implements Performer<Step> {
         break;
       }
       case 'install':
-        await this.#whilePending(step.running, {}, () => installPackage(this.#shell(step.service), debian!));
+        await this.#whilePending(step.running, {}, () =>
+          installPackage(this.#shell(step.service), debian!, (sentence) =>
+            invocation.host.stdout.write(`${sentence}\n`),
+          ),
+        );
         break;
       case 'copy':
         await this.#copy(step.service, step.files, step);
@@ -97,6 +107,9 @@ export class Deployment implements Performer<Step> {
         break;
       case 'restart':
         await this.#restart(step.service);
+        break;
+      case 'enable-unit':
+        await enableUnit(this.#shell(step.service), step.service);
         break;
       case 'enable-auth': {
         const { ready } = await cluster.survey();
@@ -148,7 +161,12 @@ export class Deployment implements Performer<Step> {
     for (const service of services) {
       const { invocation } = await unitState(this.#shell(service), service);
       await this.#record(service, {
-        pending: { ...this.#recordOf(service).pending, previousConfig: undefined, invocation },
+        pending: {
+          ...this.#recordOf(service).pending,
+          previousConfig: undefined,
+          previousBackup: undefined,
+          invocation,
+        },
       });
     }
   }
@@ -183,19 +201,46 @@ export class Deployment implements Performer<Step> {
       await restartUnit(this.#shell(service), service);
     }
     const waiting = new Set([...services, ...awaited]);
-    const deadline = host.now() + flags.number('wait');
+    const statuses = new Map<Service, string>();
+    const wait = new Waiting(host, flags.number('wait'));
     while (waiting.size > 0) {
+      const subjects = [...waiting].map((each) => {
+        const detail = statuses.get(each) ?? this.#context.cluster.problems.get(each.name);
+        return `${each.name} ${AWAITED[each.role]}${detail === undefined ? '' : `: ${detail}`}`;
+      });
+      wait.report(subjects.join('; '));
       await host.sleep(POLL_MS);
       for (const service of waiting) {
-        const { state, invocation } = await unitState(this.#shell(service), service);
+        const { state, invocation, status } = await unitState(this.#shell(service), service);
         const isNew = invocation !== '' && invocation !== old.get(service);
-        if (isNew && (state === 'crashed' || state === 'stopped')) throw await this.#failure(service, 'has exited');
+        if (isNew && state === 'starting' && status && status !== 'stopping') statuses.set(service, status);
+        if (state === 'active') statuses.delete(service);
+        if (isNew && (state === 'crashed' || state === 'stopped')) {
+          const advice = statuses.get(service) === NO_QUORUM && (await this.#peerAdvice(service));
+          throw await this.#failure(service, advice ? `has ended while ${NO_QUORUM}. ${advice}` : 'has exited');
+        }
         if (isNew && state === 'active' && (await isReady(service))) {
           waiting.delete(service);
           if (service.role === 'member') await this.#settle(service);
-        } else if (host.now() > deadline) throw await this.#failure(service, LATE[service.role]);
+        } else if (wait.isOver) {
+          const problem =
+            service.role === 'member'
+              ? `is not ready in time. ${await this.#peerAdvice(service)}`
+              : 'has recorded nothing in time. Check that it reaches the members and its destination';
+          throw await this.#failure(service, `${problem}, or raise --wait`);
+        }
       }
     }
+  }
+
+  /** Tries the other members' peer ports from the machine of a member that finds no quorum. */
+  async #peerAdvice(service: Service): Promise<string> {
+    const { members } = this.#context.wanted;
+    const others = members.filter(({ name }) => name !== service.name).map(({ peerUrl }) => peerUrl);
+    const closed = await closedUrls(this.#shell(service), others);
+    const cause = closed.length === 0 ? '' : `It cannot connect to ${closed.join(', ')}. `;
+    const ports = [...new Set(members.map(({ peerUrl }) => portOf(peerUrl)))].join(', ');
+    return `${cause}Check that the members run, and that no firewall between them blocks the peer port ${ports}`;
   }
 
   async #settle(service: Service): Promise<void> {
@@ -205,18 +250,35 @@ export class Deployment implements Performer<Step> {
   async #restart(service: Service): Promise<void> {
     const { wanted, options, cluster, invocation } = this.#context;
     // The plan may be minutes old. A new leader may also have been elected a moment ago.
-    const deadline = invocation.host.now() + invocation.flags.number('wait');
+    const wait = new Waiting(invocation.host, invocation.flags.number('wait'));
     while (!options.allowsDowntime) {
       const found = await cluster.survey();
       if (found.cluster !== undefined && keepsQuorum(wanted, found.cluster, found.ready, service)) break;
-      if (invocation.host.now() > deadline) {
+      if (wait.isOver) {
         throw new Error('the other members no longer have a quorum, so it was not restarted. Run `kontikictl doctor`');
       }
+      wait.report(`the members other than ${service.name} to have a quorum`);
       await invocation.host.sleep(POLL_MS);
     }
-    await this.#start([service]).catch(async (cause: Error) => {
+    await this.#checkAlarms();
+    const isReady = async (): Promise<boolean> => {
+      if (!(await cluster.isReady(service.name))) return false;
+      await this.#checkAlarms();
+      return true;
+    };
+    await this.#start([service], [], isReady).catch(async (cause: Error) => {
       throw new Error(`${cause.message}\n${await this.#putBack(service)}`, { cause });
     });
+  }
+
+  /** @throws Error if an alarm is active that was not before the first restart. An older one may be what is being cured */
+  async #checkAlarms(): Promise<void> {
+    const usage = [...(await this.#context.cluster.usage()).values()];
+    if (usage.length === 0) return;
+    const alarms = usage.flatMap((each) => each.alarms);
+    this.#oldAlarms ??= alarms;
+    const raised = alarms.find((each) => !this.#oldAlarms!.includes(each));
+    if (raised !== undefined) throw new Error(`the alarm ${raised} has been raised. Run \`kontikictl doctor\``);
   }
 
   /** After a failed restart. @returns a sentence for the operator */
@@ -241,15 +303,35 @@ export class Deployment implements Performer<Step> {
     // Later, a missing directory means that a disk is not mounted, unless the operator has chosen a new one.
     const isNew = isFirst || this.#recordOf(service).destination !== backup.to;
     if (isNew && service.dataDirectory !== undefined) await createBackupDirectory(shell, service.dataDirectory);
-    await this.#record(service, { destination: backup.to, pending: { isFirstStart: isFirst } });
+    const { previousBackup } = this.#recordOf(service).pending ?? {};
+    await this.#record(service, { destination: backup.to, pending: { isFirstStart: isFirst, previousBackup } });
     const nowSeconds = Number(await shell.run('date +%s'));
-    await this.#start([service], [], () => hasRecorded(shell, backup, nowSeconds));
+    await this.#start([service], [], () => hasRecorded(shell, backup, nowSeconds)).catch(async (cause: Error) => {
+      throw new Error([cause.message, ...(await this.#putBackBackup(service))].join('\n'), { cause });
+    });
+    this.#context.invocation.host.stdout.write(`Reading all files of ${backup.to}\n`);
     const sentences = [
       await verifyBackup(shell, backup.command),
       ...(isFirst ? await tryBackupKey(shell, folder, backup) : []),
     ];
     await this.#settle(service);
     return sentences;
+  }
+
+  /** After a failed start. Certificates are never put back. @returns sentences for the operator */
+  async #putBackBackup(service: Service): Promise<readonly string[]> {
+    const { stage, pending } = this.#recordOf(service);
+    if (pending?.previousBackup === undefined) return [];
+    const { variables, destination } = pending.previousBackup;
+    if (variables === service.files.get(BACKUP_VARIABLES)?.toString()) return [];
+    try {
+      await this.#copy(service, new Map([[BACKUP_VARIABLES, Buffer.from(variables)]]), { stage });
+      await this.#record(service, { destination });
+      await this.#start([service], [], async () => true);
+      return [`The backup was started with its previous settings again. Correct ${DEPLOY_FILE}, and deploy again.`];
+    } catch (error) {
+      return [`Its previous settings have not helped: ${(error as Error).message.split('\n')[0]}`];
+    }
   }
 
   async #failure(service: Service, problem: string): Promise<Error> {

@@ -1,5 +1,6 @@
 import type { Facts, Found, Service } from '../plan/model.js';
 import { inspect } from '../remote/inspect.js';
+import { lagSecondsOf } from './backup-checks.js';
 import type { Machines } from './machines.js';
 import type { TunnelledCluster } from './tunnelled-cluster.js';
 
@@ -24,7 +25,9 @@ export async function survey(
     const found = await inspect(shell, service, debian).catch((cause: Error) => {
       throw new Error(`${service.machine} cannot be inspected: ${cause.message}`, { cause });
     });
-    facts.set(service.name, found);
+    const { metrics } = service;
+    const lagSeconds = metrics && found.state === 'active' ? await lagSecondsOf(shell, metrics) : undefined;
+    facts.set(service.name, { ...found, lagSeconds });
     if (service.role === 'member') await cluster.add(service, shell);
   });
   for (const result of await Promise.allSettled(inspections)) if (result.status === 'rejected') throw result.reason;
@@ -32,5 +35,6 @@ export async function survey(
     ({ role, name }) => role === 'member' && (facts.get(name)?.state ?? 'stopped') !== 'stopped',
   );
   const asked = asksMembers ? running.map(({ name }) => name) : [];
-  return { facts, ...(await cluster.survey(asked)) };
+  const [members, usage] = await Promise.all([cluster.survey(asked), cluster.usage(asked)]);
+  return { facts, ...members, usage };
 }

@@ -2,14 +2,16 @@
  * Asks the members through SSH, because the operator's machine may reach only port 22. The administrator's key stays
  * on that machine.
  */
+
 import { rpc } from '@kontiki/proto';
 import { Administrator } from '../../administration/administrator.js';
 import type { ClusterFolder } from '../../cluster-folder/cluster-folder.js';
 import { ADMIN } from '../../cluster-folder/names.js';
 import type { Invocation } from '../../command-line/command.js';
 import { get } from '../../session/http.js';
-import { readTls } from '../../session/settings.js';
-import type { ClusterFacts, Found, Service } from '../plan/model.js';
+import { fetchMetrics, seriesOf } from '../../session/metrics.js';
+import { readTls, type Settings } from '../../session/settings.js';
+import type { ClusterFacts, Found, Service, Usage } from '../plan/model.js';
 import { openRoute } from '../remote/relay.js';
 import type { RemoteShell } from '../remote/remote-shell.js';
 import { TUNNEL_TIMEOUT_MS } from './tunnel.js';
@@ -46,10 +48,10 @@ export class TunnelledCluster implements Disposable {
 
   /** Whether the member has caught up with a cluster that has a quorum, and has no trouble of its own. */
   async isReady(name: string): Promise<boolean> {
-    const { certFile, keyFile, caFile } = this.#folder.holder(ADMIN, 'client');
-    const tls = readTls({ cert: certFile, key: keyFile, ca: caFile, isInsecure: false })!;
     const signal = AbortSignal.timeout(this.#timeoutMs);
-    const { failure } = await get(this.#tunnels.get(name)!.url, '/readyz?exclude=non_learner', tls(), { signal });
+    const { failure } = await get(this.#tunnels.get(name)!.url, '/readyz?exclude=non_learner', this.#tls()?.(), {
+      signal,
+    });
     if (failure === undefined) this.problems.delete(name);
     else this.problems.set(name, failure.message);
     return failure === undefined;
@@ -69,6 +71,25 @@ export class TunnelledCluster implements Disposable {
     return { ready };
   }
 
+  /** It needs no quorum. Members that do not answer are missing. */
+  async usage(names: readonly string[] = [...this.#tunnels.keys()]): Promise<ReadonlyMap<string, Usage>> {
+    const answers = names.map(async (name) => {
+      const metrics = await fetchMetrics(this.#tunnels.get(name)!.url, this.#tls(), this.#timeoutMs);
+      const fill = (used: string, limit: string): Usage['quota'] => ({
+        usedBytes: metrics.get(used) ?? 0,
+        limitBytes: Math.max(metrics.get(limit) ?? 0, 0) || Infinity,
+      });
+      const alarms = seriesOf(metrics, 'etcd_debugging_server_alarms').filter(({ value }) => value > 0);
+      const usage = {
+        quota: fill('etcd_mvcc_db_total_size_in_bytes', 'etcd_server_quota_backend_bytes'),
+        memory: fill('kontiki_server_memory_estimate_bytes', 'kontiki_server_memory_budget_bytes'),
+        alarms: alarms.map(({ label }) => label('alarm_type')),
+      };
+      return [name, usage] as const;
+    });
+    return new Map((await Promise.allSettled(answers)).flatMap((each) => ('value' in each ? [each.value] : [])));
+  }
+
   connect(name: string): Promise<Administrator> {
     const endpoints = [this.#tunnels.get(name)!.url];
     return Administrator.connect(this.#invocation, this.#folder, { endpoints, timeoutMs: this.#timeoutMs });
@@ -76,6 +97,11 @@ export class TunnelledCluster implements Disposable {
 
   [Symbol.dispose](): void {
     for (const { route } of this.#tunnels.values()) route?.[Symbol.dispose]();
+  }
+
+  #tls(): Settings['tls'] {
+    const { certFile, keyFile, caFile } = this.#folder.holder(ADMIN, 'client');
+    return readTls({ cert: certFile, key: keyFile, ca: caFile, isInsecure: false });
   }
 
   async #describe(name: string): Promise<ClusterFacts> {

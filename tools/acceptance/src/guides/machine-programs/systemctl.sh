@@ -33,6 +33,21 @@ listen_for_notifications() {
   done
 }
 
+# Ends a service that is not ready within its start timeout, which the service can extend.
+limit_start() {
+  local limit seen=0 extensions
+  limit=$(setting TimeoutStartSec)
+  local deadline=$((SECONDS + ${limit:-90}))
+  while sleep 1 && [ "$(< "$state.pid")" = "$1" ] && is_running && ! grep -q READY=1 "$state.notified"; do
+    mapfile -t extensions < <(sed -n 's/^EXTEND_TIMEOUT_USEC=//p' "$state.notified")
+    if ((${#extensions[@]} > seen)); then
+      seen=${#extensions[@]} limit=$((SECONDS + extensions[-1] / 1000000))
+      ((limit < deadline)) || deadline=$limit
+    fi
+    ((SECONDS < deadline)) || { echo "$name: start operation timed out. Terminating."; kill "$1"; return; }
+  done
+}
+
 launch() {
   if [[ $name = *.timer ]] || is_running; then return; fi
   local user file variables command value
@@ -54,6 +69,7 @@ launch() {
   env -i PATH="$PATH" HOME="$MACHINE/var/lib/$user" MACHINE="$MACHINE" SERVICE_USER="$user" "${variables[@]}" \
     sh -fc "exec $command" < /dev/null >> "$log" 2>&1 &
   echo $! > "$state.pid"
+  if [ "$(setting Type)" = notify ]; then limit_start $! < /dev/null >> "$log" 2>&1 & fi
 }
 
 show() {
@@ -66,6 +82,7 @@ show() {
   fi
   printf 'LoadState=loaded\nActiveState=%s\nInvocationID=%s\n' $active "$(cat "$state.pid" 2> /dev/null)"
   if [ -e "$state.enabled" ]; then echo UnitFileState=enabled; else echo UnitFileState=disabled; fi
+  echo "StatusText=$(sed -n 's/^STATUS=//p' "$state.notified" 2> /dev/null | tail -n 1)"
 }
 
 start() {

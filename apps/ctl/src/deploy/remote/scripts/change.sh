@@ -32,7 +32,7 @@ use_config() {
   fi
 }
 
-# Installs the Debian package that is the input.
+# install_package LOCK_SECONDS: installs the Debian package that is the input.
 install_package() {
   mv "$WORK/input" "$WORK/kontiki.deb"
   touch "$WORK/input"
@@ -40,7 +40,7 @@ install_package() {
   # On Ubuntu, needrestart would restart the member without regard for the quorum.
   export DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1
   apt-get install --yes --quiet --reinstall --allow-downgrades --no-remove \
-    -o DPkg::Lock::Timeout=300 -o APT::Sandbox::User=root ./kontiki.deb < /dev/null >&2
+    -o DPkg::Lock::Timeout="$1" -o APT::Sandbox::User=root ./kontiki.deb < /dev/null >&2
 }
 
 # restart_unit UNIT: starts or restarts it, and does not wait.

@@ -12,7 +12,7 @@ hash_of() { [ ! -e "$1" ] || sha256sum < "$1"; }
 
 text_of() { [ ! -e "$1" ] || cat < "$1"; }
 
-unit_state() { systemctl show --property LoadState,ActiveState,SubState,InvocationID,UnitFileState "$1"; }
+unit_state() { systemctl show --property LoadState,ActiveState,SubState,InvocationID,UnitFileState,StatusText "$1"; }
 
 # missing PROGRAM
 missing() {
@@ -26,6 +26,13 @@ device_of() {
   until [ -e "$path" ]; do path=$(dirname "$path"); done
   stat -L -c %d "$path"
 }
+
+# free_bytes DIRECTORY
+free_bytes() { [ ! -d "$1" ] || df --block-size 1 --output=avail "$1" | tail -n 1; }
+
+# can_connect HOST PORT
+# shellcheck disable=SC2016
+can_connect() { ! timeout 3 bash -c 'exec 3<> "/dev/tcp/$1/$2"' bash "$1" "$2" 2> /dev/null || echo yes; }
 
 # data_files DATA_DIRECTORY WAL_DIRECTORY
 data_files() { printf %s "$2"/*.wal "$1"/member/snap/kontiki-db* "$1"/member/snap/d[b]; }

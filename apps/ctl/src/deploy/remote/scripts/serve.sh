@@ -5,7 +5,8 @@
 #
 # bash reads this file from the same input as the requests, so it is one block, and nothing may follow it.
 {
-  export PATH="$PATH:/usr/sbin:/sbin" LC_ALL=C
+  # The secure_path of sudo may lack /usr/local/bin, in which systemd finds programs.
+  export PATH="$PATH:/usr/local/bin:/usr/sbin:/sbin" LC_ALL=C
   cd / && exec 9>> /run/kontiki-deploy.lock || exit
   flock -w 5 9 || { echo "locked by process $(cat /run/kontiki-deploy.lock)"; exit; }
   echo $$ > /run/kontiki-deploy.lock
