@@ -42,7 +42,7 @@ const BEFORE: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     // Before the guide writes this key again.
     'The cluster [completes the rebuild]': 'all_have greeting hello; ends KontikiCorrupt',
   },
-  'back-up-and-restore.md': { '### Resume the backup': `${FUNCTIONS}\nall_have app/colour blue` },
+  'back-up-and-restore.md': { '**A restore also brings back': `${FUNCTIONS}\nall_have app/colour blue` },
   'tls.md': {
     '## Renew certificates': `${WATCH}
 ssh 10.0.0.2 'echo an interrupted copy > /var/lib/kontiki/m2/member.crt'
