@@ -60,7 +60,7 @@ describe('an unknown command', () => {
     ['cluster-health', ['endpoint health']],
     ['members', ['member list']],
     ['ttl', ['lease timetolive']],
-    ['restore', ['snapshot restore', 'backup restore', 'kv restore']],
+    ['restore', ['snapshot restore', 'backup restore', 'kv restore', 'cluster restore']],
     ['passwd', ['user passwd']],
     ['quota rm', ['delete']],
     ['backup ls', ['list']],

@@ -61,7 +61,9 @@ export class S3Mock implements Disposable {
     if (bucket !== 'backups') return [404, 'NoSuchBucket'];
     if (query.has('list-type')) {
       const keys = [...this.objects.keys()].filter((each) => each.startsWith(query.get('prefix') ?? '')).sort();
-      const contents = keys.map((each) => `<Contents><Key>${each}</Key></Contents>`);
+      const contents = keys.map(
+        (each) => `<Contents><Key>${each}</Key><Size>${this.objects.get(each)!.length}</Size></Contents>`,
+      );
       return [200, `<ListBucketResult>${contents.join('')}</ListBucketResult>`];
     }
     if (method === 'GET') return this.objects.has(key) ? [200, this.objects.get(key)!] : [404, 'NoSuchKey'];

@@ -6,6 +6,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { ageDecryptor, generateKey } from '../../src/backup/storage/age.js';
 import { ClusterFolder } from '../../src/cluster-folder/cluster-folder.js';
 import type { Invocation } from '../../src/command-line/command.js';
+import { dropMember } from '../../src/deploy/folder/drop-member.js';
 import { readWanted } from '../../src/deploy/folder/wanted.js';
 import { settingOf } from '../../src/deploy/plan/member-config.js';
 import { BACKUP_VARIABLES, configOf } from '../../src/deploy/plan/model.js';
@@ -159,3 +160,18 @@ it("writes the targets for Prometheus when the members change, unless the file i
   await folder.setMembers([added]);
   expect(bench.read('cluster/prometheus.yml')).toBe('own');
 });
+
+it.each(['m2', 'ann@m2'])(
+  'the backup stays on the machine of a dropped member that it names as %s',
+  async (machine) => {
+    await init(`--backup-machine ${machine}`);
+    bench.write('cluster/deploy.yml', bench.read('cluster/deploy.yml').replaceAll('\n', '\r\n'));
+    const sentences = await dropMember(await ClusterFolder.open(bench.at('cluster')), 'm2', 'ID');
+    expect(sentences.join()).toMatch(/backup-machine: "10.0.0.2".*key stays valid/);
+    expect((await wanted()).services.map((each) => each.machine)).toEqual(['10.0.0.1', '10.0.0.3', '10.0.0.2']);
+    expect(await variables()).not.toContain('10.0.0.2');
+    expect(Object.keys(bench.contents('cluster.removed'))).toEqual(
+      expect.arrayContaining(['.gitignore', 'm2-ID/member.key']),
+    );
+  },
+);

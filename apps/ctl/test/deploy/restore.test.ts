@@ -22,15 +22,11 @@ const BLANK = {
 interface Case {
   readonly options?: Partial<RestoreOptions>;
   readonly record?: Partial<RestoreRecord>;
-  readonly isResumed?: boolean;
   readonly properties?: Record<string, string[]>;
   readonly freeBytes?: number;
 }
 
-function restore(
-  w: World,
-  { options: given, record: recorded, isResumed = false, properties = {}, freeBytes = 2 ** 40 }: Case = {},
-) {
+function restore(w: World, { options: given, record: recorded, properties = {}, freeBytes = 2 ** 40 }: Case = {}) {
   const { wanted, found: base } = inputsOf(w);
   const flags = {
     without: [],
@@ -49,12 +45,21 @@ function restore(
     revisions: new Map([['m1', 40]]),
   };
   const record: RestoreRecord = {
-    ...{ id: 'ID', stage: 'sending', request: '', point: '', title: 'revision 30', bumpRevision: 1000, revision: 1030 },
+    ...{
+      id: 'ID',
+      stage: 'sending',
+      request: '',
+      command: '',
+      point: '',
+      title: 'revision 30',
+      bumpRevision: 1000,
+      revision: 1030,
+    },
     ...{ clusterId: 'abc', bytes: 2 ** 30, isAuthEnabled: true, hasBackupUser: true, notes: [], wayBack: [] },
     dropped: droppedMembers(wanted, found, options.without),
     ...recorded,
   };
-  const plan = planRestore({ wanted, found, options, isResumed }, record);
+  const plan = planRestore({ wanted, found, options }, record);
   const lines = plan.steps.map((step) => describeRestoreStep(step).replace(/ on [\d.]+/, ''));
   const [refusal, warning] = [plan.refusals.join('\n'), plan.warnings.join('\n')];
   return { ...plan, lines, refusal, warning, overview: describeRestore(wanted, found, record) };
@@ -118,7 +123,7 @@ it.each<[string, (w: World) => unknown, Case, string]>([
     {},
     '--package',
   ],
-  ['data that has changed meanwhile', () => {}, { isResumed: true, record: { stage: 'exchanging' } }, '--give-up'],
+  ['data that has changed meanwhile', () => {}, { record: { stage: 'exchanging' } }, '--give-up'],
 ])('refuses %s', (_, change, given, remedy) => {
   const w = world();
   change(w);
@@ -189,8 +194,8 @@ describe('runs that are interrupted, with reboots in between', () => {
         const exchanges: string[] = [];
         let stage: RestoreRecord['stage'] = 'sending';
         let last: string[] = [];
-        for (const [i, { steps, reboots }] of [...runs, { steps: 99, reboots: [] }].entries()) {
-          const plan = restore(w, { isResumed: i > 0, record: { stage }, properties });
+        for (const { steps, reboots } of [...runs, { steps: 99, reboots: [] }]) {
+          const plan = restore(w, { record: { stage }, properties });
           expect(plan.refusal).toBe('');
           for (const step of plan.steps.slice(0, steps)) {
             const name = 'service' in step ? step.service.name : '';

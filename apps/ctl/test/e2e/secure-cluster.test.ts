@@ -6,7 +6,14 @@ import { promisify } from 'node:util';
 import type { Diagnosis } from '@kontiki/diagnosis';
 import { Client, findKontiki, freePorts, ok } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
+import { ClusterFolder } from '../../src/cluster-folder/cluster-folder.js';
+import { type Invocation, nameOf } from '../../src/command-line/command.js';
+import { Flags } from '../../src/command-line/flag.js';
+import { clusterCommand } from '../../src/commands/cluster/definition.js';
+import { readWanted } from '../../src/deploy/folder/wanted.js';
+import { openSource } from '../../src/deploy/run/restore-source.js';
 import { get } from '../../src/session/http.js';
+import { S3Mock } from '../backup/s3-mock.js';
 import { Workbench } from '../certificates/workbench.js';
 
 const bench = new Workbench();
@@ -117,6 +124,40 @@ it("a restore uses the folder's settings, and says that it revives deleted users
   expect((await restore('snapshot restore @/s.db --data-dir @/saved')).stderr).toContain('old passwords');
 });
 
+it("cluster restore reads a bucket with the folder's variables, and not with the operator's keys", async () => {
+  using bucket = await S3Mock.start();
+  for (const [name, text] of Object.entries(bench.contents('backups'))) {
+    if (!name.startsWith('LOCK')) bucket.objects.set(name, Buffer.from(text, 'latin1'));
+  }
+  const variables = {
+    AWS_ACCESS_KEY_ID: 'first',
+    AWS_SECRET_ACCESS_KEY: 's',
+    AWS_ENDPOINT_URL: `http://127.0.0.1:${bucket.port}`,
+  };
+  bench.write(
+    's3.env',
+    Object.entries(variables)
+      .map((pair) => `${pair.join('=')}\n`)
+      .join(''),
+  );
+  await bench.ctl(
+    'cluster init m1=127.0.0.1 --dir @/s3 --backup-machine m1 --backup-to s3://backups --backup-variables @/s3.env',
+  );
+  const environment = { ...process.env };
+  onTestFinished(() => {
+    for (const name of Object.keys(process.env)) if (!(name in environment)) delete process.env[name];
+    Object.assign(process.env, environment);
+  });
+  Object.assign(process.env, { AWS_ACCESS_KEY_ID: 'mine', AWS_PROFILE: 'mine', no_proxy: '*' });
+
+  const folder = await ClusterFolder.open(bench.at('s3'));
+  const flags = new Flags(clusterCommand.commands!.find((each) => nameOf(each) === 'restore')!.flags!);
+  flags.setDefault('at', 'latest');
+  const options = { folder, wanted: await readWanted(folder), shell: undefined, work: bench.path, point: undefined };
+  await using source = await openSource({ flags } as Invocation, options);
+  expect(source.title).toMatch(/^revision \d+ .* in s3:\/\/backups/);
+});
+
 it('cluster sync prevents a second bootstrap, even if the addresses have not changed', async () => {
   expect(bench.read('c/m1/config.yml')).toContain('\ninitial-cluster-state: new\n');
   await withFolder('cluster sync');
@@ -135,6 +176,21 @@ it('member add points to cluster add, which keeps initial-cluster up to date', a
   expect(bench.read('c/admin/env')).toContain(`ETCDCTL_ENDPOINTS=${urlOf(0)}\n`);
   expect(bench.read('c/m1/config.yml')).not.toContain('m2=');
   expect(bench.read('c/m1/config.yml')).toContain('log-level: warn');
+});
+
+it('cluster remove needs no SSH for a folder that is not deployed, and keeps the last voter', async () => {
+  await withFolder(`cluster add extra=127.0.0.1:${(await freePorts(2)).join(':')}`);
+  expect((await withFolder('cluster remove extra --dry-run')).stdout).toContain('Nothing was changed');
+  expect((await asAdmin(`member list ${PATIENCE}`)).stdout).toContain('unstarted');
+  expect(await withFolder('cluster remove extra')).toMatchObject({
+    code: 0,
+    stdout: expect.stringContaining('key stays valid'),
+  });
+  expect((await asAdmin(`member list ${PATIENCE}`)).stdout).not.toContain('unstarted');
+  expect(Object.keys(bench.contents('c')).filter((name) => name.startsWith('extra'))).toEqual([]);
+  expect((await withFolder('cluster remove extra')).code).toBe(0);
+  expect((await withFolder('cluster remove other')).stderr).toContain('name one of m1');
+  expect((await withFolder('cluster remove m1')).stderr).toContain('last voter');
 });
 
 it("doctor's remedy renews an expired certificate, and the member serves its data again", async () => {

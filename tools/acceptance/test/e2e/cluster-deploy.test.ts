@@ -48,6 +48,7 @@ describe.skipIf(!canCreateMachines())('cluster deploy', () => {
       file,
       readFileSync(file, 'utf8').replace(/^backup-to:.*/m, () => to),
     );
+    await rig.run(`echo 'wal-dir: m2.log' >> ${DIR}/m2/config.yml`);
     await rig.run(`cp -a ${DIR} first-copy && cp kontiki_1_all.deb "the package's.deb"`);
     rig.writePackage('other.deb', { version: '1', architecture: 's390x' });
 
@@ -178,13 +179,16 @@ describe.skipIf(!canCreateMachines())('cluster deploy', () => {
     expect(await rig.run(`${RESTORE} --at latest`, 1)).toContain('is unfinished');
     expect(await rig.run(`${RESTORE} --give-up`)).toContain('have their old data');
 
-    const text = await rig.run(`interrupted ${command}`);
+    const text = await rig.run(`echo changed > ${DIR}/admin/password; interrupted ${command}`);
     // A short step may end before the kill arrives.
     expect(text.match(/^Inspecting/gm)?.length).toBeGreaterThan(3);
     expect(await rig.run('kontikictl get greeting --print-value-only')).toBe('hello\n');
     expect(await rig.run(DEPLOY)).toContain('Nothing to do');
     expect(readdirSync(rig.at("ann's cluster")).filter((name) => name.includes('restore'))).toEqual([]);
     expect(await rig.run('grep -rl AGE-SECRET-KEY ../machines', 1)).toBe('');
+
+    await rig.run(/another password .* run: (.*)/.exec(text)![1]!);
+    await rig.run('kontikictl --user root:changed user list');
 
     await rig.run(/To return to it, run:\n((?: {2}.*\n)+)/.exec(text)![1]!.trim().replaceAll('\n', ' &&'));
     expect(await rig.run('kontikictl get greeting --print-value-only')).toBe('mistake\n');

@@ -42,7 +42,7 @@ export async function checkNoRestore(folder: ClusterFolder): Promise<void> {
   if (record !== undefined) throw unfinishedRestore(folder, record);
 }
 
-export function unfinishedRestore(folder: ClusterFolder, { title, request }: RestoreRecord): Error {
-  const [finish, giveUp] = [request, '--give-up'].map((flags) => folder.command(`cluster restore ${flags}`));
-  return new Error(`the restore of ${title} is unfinished. Finish it with \`${finish}\`, or run \`${giveUp}\``);
+export function unfinishedRestore(folder: ClusterFolder, { title, command }: RestoreRecord): Error {
+  const giveUp = folder.command('cluster restore --give-up');
+  return new Error(`the restore of ${title} is unfinished. Finish it with \`${command}\`, or run \`${giveUp}\``);
 }

@@ -15,6 +15,8 @@ export interface RestoreRecord {
    * - `starting`: restored members may have accepted writes.
    */
   readonly stage: 'sending' | 'exchanging' | 'starting';
+  /** The command line that continues it. */
+  readonly command: string;
   /** The flags that have chosen the state. */
   readonly request: string;
   /** Names that state for good: an exact point of a backup, or the hash of a snapshot. */

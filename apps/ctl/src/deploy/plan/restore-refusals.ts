@@ -78,7 +78,7 @@ function dataRefusal({ service, facts }: Target, found: RestoreFacts, record?: R
   return `needs ${humanBytes(neededBytes)} beside ${path}, and has ${humanBytes(freeBytes)}. Free some space`;
 }
 
-/** What the operator has to confirm when the restore begins. */
+/** What the operator has to confirm until a member is stopped. */
 export function dataConfirmation({ members }: Situation, { replacesData }: RestoreOptions): readonly string[] {
   const names = members.filter(({ facts }) => facts.data !== undefined).map(({ service }) => service.name);
   if (names.length === 0 || replacesData) return [];

@@ -18,8 +18,6 @@ export interface Restore {
   readonly wanted: Wanted;
   readonly found: RestoreFacts;
   readonly options: RestoreOptions;
-  /** Whether an earlier run has begun it, and so had the operator's confirmations. */
-  readonly isResumed: boolean;
 }
 
 /** A restore makes every member a voter, so it leaves out read replicas and learners. */
@@ -40,16 +38,16 @@ export function checkMachines(
   restore: Restore,
   dropped: readonly string[],
 ): { readonly refusals: readonly string[]; readonly isUnconfirmed: boolean } {
-  const { found, options, isResumed } = restore;
+  const { found, options } = restore;
   const situation = situationOfRestore(restore);
   return {
     refusals: machineRefusals(situation, found, dropped, options.without),
-    isUnconfirmed: !isResumed && dataConfirmation(situation, options).length > 0,
+    isUnconfirmed: dataConfirmation(situation, options).length > 0,
   };
 }
 
 export function planRestore(restore: Restore, record: RestoreRecord): RestorePlan {
-  const { found, options, isResumed } = restore;
+  const { found, options } = restore;
   const situation = situationOfRestore(restore);
   const refusals = [
     // Once the members are being stopped, an earlier run may have dealt with those that are dropped.
@@ -60,7 +58,10 @@ export function planRestore(restore: Restore, record: RestoreRecord): RestorePla
       record.stage === 'sending' ? options.without : record.dropped,
       record,
     ),
-    ...(isResumed ? [] : [...authConfirmation(record, options), ...dataConfirmation(situation, options)]),
+    // Until then, the old cluster may have accepted writes for days.
+    ...(record.stage === 'sending'
+      ? [...authConfirmation(record, options), ...dataConfirmation(situation, options)]
+      : []),
   ];
   const kept = situation.members.filter(({ service }) => !record.dropped.includes(service.name));
   const wayBack =

@@ -4,6 +4,7 @@
 import { rmSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import { shellWord } from '@kontiki/diagnosis/shell';
 import { bumpAbove } from '../../backup/read/bump-step.js';
 import type { ClusterFolder } from '../../cluster-folder/cluster-folder.js';
 import type { Invocation } from '../../command-line/command.js';
@@ -44,7 +45,7 @@ export async function runRestore(invocation: Invocation, request: RestoreRequest
   const found = await surveyData(request.wanted, id, { machines, cluster, debian, asksMembers: true });
   const dropped = earlier?.dropped ?? droppedMembers(request.wanted, found, options.without);
   const wanted = await readWanted(folder, dropped);
-  const restore: Restore = { wanted, found, options, isResumed: earlier !== undefined };
+  const restore: Restore = { wanted, found, options };
   const { refusals, isUnconfirmed } =
     stage === 'sending' ? checkMachines(restore, dropped) : { refusals: [], isUnconfirmed: false };
   if (refusals.length > 0) throw refusalError(refusals);
@@ -77,7 +78,7 @@ export async function runRestore(invocation: Invocation, request: RestoreRequest
   };
 
   const plan = planRestore(restore, chosen);
-  const record = { ...chosen, wayBack: plan.wayBack };
+  const record = { ...chosen, wayBack: plan.wayBack, command: ['kontikictl', ...host.words].map(shellWord).join(' ') };
   host.stdout.write(`${describeRestore(wanted, found, record).join('\n')}\n`);
   for (const line of [...wanted.notes, ...plan.warnings.map((each) => `Warning: ${each}.`)])
     host.stderr.write(`${line}\n`);
@@ -153,6 +154,7 @@ async function describeSource(
     hasBackupUser,
     notes,
     wayBack: [],
+    command: '',
   };
 }
 
