@@ -83,6 +83,9 @@ class Confirmed {
   /** The values of an import or a restore. */
   readonly wanted: ReadonlyMap<Key, string>;
 
+  /** The leases of a restore. */
+  readonly leases = new Map<Key, string>();
+
   constructor(kind: Kind, to: Key, seen: Keys, wanted: ReadonlyMap<Key, string>) {
     [this.kind, this.to, this.seen, this.wanted] = [kind, to, seen, wanted];
   }
@@ -96,7 +99,7 @@ class Confirmed {
     const selected = [...this.seen.keys()].filter((key) => key.startsWith('a/') || !this.isCopying);
     if (this.kind === 'delete' || this.isCopying) return selected;
     const all = new Set([...this.wanted.keys(), ...(this.kind === 'restore' ? selected : [])]);
-    return [...all].filter((key) => this.seen.get(key)?.value !== this.wanted.get(key));
+    return [...all].filter((key) => !this.isDone(key, this.seen));
   }
 
   targetOf(key: Key): Key {
@@ -105,6 +108,7 @@ class Confirmed {
 
   /** Whether the action has nothing more to do for a key. */
   isDone(key: Key, keys: Keys): boolean {
+    if (this.leases.has(key) && keys.get(key)?.lease !== this.leases.get(key)) return false;
     if (!this.isCopying) return keys.get(key)?.value === this.wanted.get(key);
     // In a move into its own folder, a key that is included later can get the name that another one has left.
     const isReused = [...this.accepted].some((each) => this.targetOf(each) === key);
@@ -131,7 +135,7 @@ class Confirmed {
         expect(after.get(this.targetOf(key))).toMatchObject({ value, lease });
       } else {
         expect(after.get(key)?.value).toBe(this.wanted.get(key));
-        if (before.has(key) && after.has(key)) expect(after.get(key)!.lease).toBe(before.get(key)!.lease);
+        if (after.has(key)) expect(after.get(key)!.lease).toBe(this.leases.get(key) ?? before.get(key)?.lease ?? '');
       }
     }
     return keys;
@@ -164,6 +168,8 @@ it.each(KINDS)('%s writes only what was confirmed and reports the truth, whateve
               : planMove(memory, { kind, sources: [{ folder: 'a/' }], from: 'a/', to });
       const plan = await planning.catch((error) => void expect(error).toBeInstanceOf(TransferError));
       const confirmed = new Confirmed(kind, to, memory.at(), kind === 'delete' ? new Map() : old);
+      if (kind === 'restore')
+        for (const { key, lease } of memory.at(revision).values()) confirmed.leases.set(key, lease);
       // A duplicate that finds equal copies continues an earlier one.
       if (!plan || (kind === 'duplicate' && confirmed.keys.some((key) => confirmed.isDone(key, memory.at())))) return;
       expect(plan.count).toBe(confirmed.keys.length);

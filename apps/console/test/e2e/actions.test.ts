@@ -183,7 +183,8 @@ describe.skipIf(launchOptions === undefined)('the console does what it has shown
     await web.put('back/session', 'token', lease);
     const { header } = (await web.put('back/port', '80')) as { readonly header: { readonly revision: string } };
     await web.call('lease/revoke', { ID: lease });
-    await web.putAll(['back/port', 'back/later']);
+    await web.putAll(['back/later']);
+    await web.put('back/port', '81', await web.grant(900));
     await web.open('#/keys?key=back/session&tab=history');
     await web.page.locator('.versions button', { hasText: '5 bytes' }).click();
     await web.click('Restore this value');
@@ -193,6 +194,7 @@ describe.skipIf(launchOptions === undefined)('the console does what it has shown
     await web.open(`#/keys?folder=back/&rev=${header.revision}`);
     await web.act('Restore…');
     await web.button('Restore 1').waitFor();
+    await web.page.getByText(/^Lease: \w+ → none$/).waitFor();
     await web.page.getByLabel('Also delete').check();
     await web.page.getByLabel('Restore them without a lease').check();
     await web.button('Restore 3').waitFor();

@@ -256,7 +256,7 @@ describe.skipIf(launchOptions === undefined)('the console of a cluster of three'
     // After the read, that member knows the lease.
     await post('kv/range', { key: btoa('a') });
     await post('lease/keepalive', { ID });
-    await page.getByRole('link', { name: 'Show the client' }).click();
+    await page.getByRole('link', { name: "Show the holder's client" }).click();
     await page.getByRole('cell', { name: '<b>backup</b>' }).waitFor();
     expect(await web.violations()).toEqual([]);
     await page.goBack();

@@ -6,6 +6,7 @@ import type { Store, StoredKey } from '../store.js';
 import {
   type ActionOptions,
   batchesOf,
+  isAsWanted,
   type Limits,
   type Plan,
   planOf,
@@ -72,7 +73,7 @@ export async function planImport(
       { maxTxnOps: limits.maxTxnOps },
     );
     for (const entry of batch) {
-      const change = changeOf(entry.key, entry.value, existing.get(entry.key), entries.length);
+      const change = changeOf({ key: entry.key, value: entry.value }, existing.get(entry.key), entries.length);
       if (isWritten(change)) checkSize(entry, sizeOf(change));
       changes.push(change);
     }
@@ -87,18 +88,18 @@ export interface Restore {
   readonly revision: number;
   /** Whether keys that did not exist at the revision are deleted. */
   readonly deletesLater: boolean;
-  /** Whether a deleted key gets its lease back, if that has not ended. Otherwise it is left out. Default: it does. */
+  /** Whether the keys in {@link RestorePlan.leased} get their lease back. Otherwise they are left out. Default: they do. */
   readonly recreatesLeased?: boolean;
-  /** Whether a key whose lease has ended is created without a lease. Otherwise it is left out. */
+  /** Whether a key whose lease has ended is restored without a lease. Otherwise it is left out. */
   readonly dropsEndedLeases: boolean;
 }
 
 export interface RestorePlan extends ComparedPlan {
   /** The number of keys that did not exist at the revision. */
   readonly later: number;
-  /** The keys that are gone, and whose lease still exists. */
+  /** The keys whose earlier lease still exists, and that are gone or have another lease, as a lock with a new holder. */
   readonly leased: readonly Key[];
-  /** The keys that are gone, and whose lease has ended. */
+  /** The keys whose earlier lease has ended. */
   readonly expired: readonly Key[];
 }
 
@@ -108,8 +109,8 @@ export interface RestoreOptions extends ActionOptions {
 }
 
 /**
- * Plans to give keys the values of an earlier revision. A key that exists keeps its present lease, and one that is
- * created gets its earlier lease. The plan holds the values, so a later compaction does not affect it.
+ * Plans to give keys the values and the leases of an earlier revision. The plan holds the values, so a later compaction
+ * does not affect it.
  *
  * @throws TransferError, the errors of the store, or the reason of the signal
  */
@@ -152,19 +153,32 @@ export async function planReturn(
   const changes: Change[] = [];
   const leased: Key[] = [];
   const expired: Key[] = [];
+  const add = (key: Key, value: string | undefined, lease?: string): void => {
+    const kv = present.get(key);
+    changes.push({
+      ...changeOf({ key, value, ...(lease !== undefined && { lease }) }, kv, total),
+      leaseBefore: kv?.lease ?? '',
+    });
+  };
   for (const { key, value, lease } of earlier) {
-    const change = changeOf(key, value, present.get(key), total);
-    if (later.delete(key) || lease === '') {
-      changes.push(change);
+    const kv = present.get(key);
+    later.delete(key);
+    if (lease === '' || lease === kv?.lease) {
+      add(key, value, lease);
       continue;
     }
     options.signal?.throwIfAborted();
     if (!isAlive.has(lease)) isAlive.set(lease, await store.hasLease(lease));
-    (isAlive.get(lease) ? leased : expired).push(key);
-    if (isAlive.get(lease) && recreatesLeased) changes.push({ ...change, lease });
-    if (!isAlive.get(lease) && dropsEndedLeases) changes.push(change);
+    if (!isAlive.get(lease)) {
+      expired.push(key);
+      if (dropsEndedLeases) add(key, value, '');
+    } else if (kv?.lease === '') add(key, value, lease);
+    else {
+      leased.push(key);
+      if (recreatesLeased) add(key, value, lease);
+    }
   }
-  for (const kv of deletesLater ? later.values() : []) changes.push(changeOf(kv.key, undefined, kv, total));
+  for (const key of deletesLater ? later.keys() : []) add(key, undefined);
   const found = { later: later.size, leased, expired };
   options.onCompared?.(found);
   const plan = planOf(changes.filter(isStep), limits);
@@ -173,11 +187,11 @@ export async function planReturn(
 }
 
 /** @param total  the number of all changes, which share the memory for previews */
-function changeOf(key: Key, value: string | undefined, kv: StoredKey | undefined, total: number): Change {
-  if (kv === undefined) return { key, value, kind: 'new', expected: 0 };
-  if (kv.value === value) return { key, value, kind: 'equal', expected: kv.modRevision };
+function changeOf(wanted: Pick<Step, 'key' | 'value' | 'lease'>, kv: StoredKey | undefined, total: number): Change {
+  if (kv === undefined) return { ...wanted, kind: 'new', expected: 0 };
+  if (isAsWanted(wanted, kv)) return { ...wanted, kind: 'equal', expected: kv.modRevision };
   const before = startOf(kv.value, Math.min(MAX_KEPT_BYTES, Math.floor(MAX_ALL_KEPT_BYTES / total)));
-  return { key, value, kind: value === undefined ? 'deleted' : 'changed', expected: kv.modRevision, before };
+  return { ...wanted, kind: wanted.value === undefined ? 'deleted' : 'changed', expected: kv.modRevision, before };
 }
 
 function isStep({ kind }: Change): boolean {

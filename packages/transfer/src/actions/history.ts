@@ -2,7 +2,7 @@
 
 import type { Key } from '../bytes.js';
 import type { Store, StoredKey } from '../store.js';
-import { type ActionOptions, keysOf, type Step } from './plan.js';
+import { type ActionOptions, isAsWanted, keysOf, type Step } from './plan.js';
 import { isServerError } from './refusals.js';
 import { readKeys } from './selection.js';
 
@@ -43,15 +43,10 @@ export async function findTaken(
   return taken;
 }
 
-function isTakenAt(
-  { key, value, expected, lease, source }: Step,
-  revision: number,
-  then: ReadonlyMap<Key, StoredKey>,
-): boolean {
+function isTakenAt(step: Step, revision: number, then: ReadonlyMap<Key, StoredKey>): boolean {
+  const { key, value, expected, source } = step;
   const kv = then.get(key);
   if (value === undefined) return kv === undefined && expected !== 'any' && expected < revision;
-  if (kv?.modRevision !== revision || kv.value !== value) return false;
-  return (
-    source === undefined || (source.expected > 0 && kv.lease === lease && !(source.isRemoved && then.has(source.key)))
-  );
+  if (kv?.modRevision !== revision || !isAsWanted(step, kv)) return false;
+  return source === undefined || (source.expected > 0 && !(source.isRemoved && then.has(source.key)));
 }

@@ -1,7 +1,7 @@
 import type { Key } from '../bytes.js';
 import { nameOf } from '../entries.js';
 import { TransferError } from '../messages.js';
-import type { Condition, Operation, Store, StoreLimits, Transaction } from '../store.js';
+import type { Condition, Operation, Store, StoredKey, StoreLimits, Transaction } from '../store.js';
 import { checkPrefixQuotas, orderForRoom } from './prefix-quotas.js';
 import { RateBudget } from './rate-budget.js';
 
@@ -23,8 +23,10 @@ export interface Step {
   readonly value: string | undefined;
   /** The modification revision that the key must have; 0 if it must not exist, `any` if it only must exist. */
   readonly expected: number | 'any';
-  /** Of a key that is created. A key that exists keeps its lease. */
+  /** The lease that the key gets; empty for none. If it is absent, a key that exists keeps its lease. */
   readonly lease?: string;
+  /** The lease that the key had when a restore was planned; empty for none. */
+  readonly leaseBefore?: string;
   /** The step deletes `count` keys from `key` to before `end`, if none of them was written after `revision`. */
   readonly range?: { readonly end: Key; readonly count: number; readonly revision: number };
   /** The key that the value is taken from, with its modification revision. */
@@ -165,17 +167,28 @@ function isSourceCompared({ source, lease }: Sized): boolean {
   return source !== undefined && (source.isRemoved || Boolean(lease));
 }
 
+/** The lease in the put of a step. `undefined` keeps the present one, which needs no permission for its other keys. */
+export function leaseToPut({ expected, lease, leaseBefore }: Step): string | undefined {
+  if (expected === 0) return lease ?? '';
+  return expected !== 'any' && lease === leaseBefore ? undefined : lease;
+}
+
+/** Whether a key has the value and the lease that a step gives it, or is absent if the step deletes it. */
+export function isAsWanted({ value, lease }: Sized, kv: StoredKey | undefined): boolean {
+  return kv?.value === value && (lease === undefined || kv?.lease === lease);
+}
+
 /** Takes all steps, or none if one of their keys is not as expected. */
 export function transactionOf(steps: readonly Step[]): Transaction {
   const conditions: Condition[] = [];
   const operations: Operation[] = [];
   for (const step of steps) {
-    const { key, value, expected, lease = '', range, source } = step;
+    const { key, value, expected, range, source } = step;
     if (range !== undefined) conditions.push({ key, end: range.end, result: 'LESS', revision: range.revision + 1 });
     else if (expected === 'any') conditions.push({ key, result: 'GREATER', revision: 0 });
     else conditions.push({ key, result: 'EQUAL', revision: expected });
     if (value === undefined) operations.push({ type: 'delete', key, ...(range && { end: range.end }) });
-    else operations.push({ type: 'put', key, value, lease: expected === 0 ? lease : undefined });
+    else operations.push({ type: 'put', key, value, lease: leaseToPut(step) });
     if (isSourceCompared(step)) conditions.push({ key: source!.key, result: 'EQUAL', revision: source!.expected });
     if (source?.isRemoved) operations.push({ type: 'delete', key: source.key });
   }

@@ -1,7 +1,7 @@
 import type { Key } from '../bytes.js';
 import type { Store, StoredKey } from '../store.js';
 import { findTaken } from './history.js';
-import { type ActionOptions, keysOf, type Plan, type Step } from './plan.js';
+import { type ActionOptions, isAsWanted, keysOf, leaseToPut, type Plan, type Step } from './plan.js';
 import { pagesOf, readKeys } from './selection.js';
 
 /** A key that is not as it was planned, and that the action has therefore left alone unless the reason is `unknown`. */
@@ -63,7 +63,7 @@ export async function review(
         continue;
       }
       // The lease of a source ends with the source.
-      const lease = step.source === undefined && step.expected === 0 ? step.lease : '';
+      const lease = step.source === undefined ? leaseToPut(step) : '';
       if (lease && !isAlive.has(lease)) isAlive.set(lease, await store.hasLease(lease));
       if (step.range !== undefined) await reviewRange(store, step, result, options);
       else if (lease && !isAlive.get(lease))
@@ -82,10 +82,10 @@ function isAsPlanned({ key, expected, source }: Step, found: ReadonlyMap<Key, St
 }
 
 function reviewKey(step: Step, found: ReadonlyMap<Key, StoredKey>, { done, valid, changed }: Review): void {
-  const { key, value, expected, source, isAccepted } = step;
+  const { key, expected, source, isAccepted } = step;
   const kv = found.get(key);
   if (source === undefined) {
-    if (kv?.value === value) done.push({ step, revision: kv?.modRevision ?? 0, isFound: true });
+    if (isAsWanted(step, kv)) done.push({ step, revision: kv?.modRevision ?? 0, isFound: true });
     else if (isAccepted) valid.push({ ...step, expected: kv === undefined ? 0 : 'any' });
     else if (isAsPlanned(step, found)) valid.push(step);
     else changed.push({ key, reason: !kv ? 'deleted' : expected === 0 ? 'added' : 'modified', canInclude: true, step });
@@ -93,7 +93,7 @@ function reviewKey(step: Step, found: ReadonlyMap<Key, StoredKey>, { done, valid
   }
   const from = found.get(source.key);
   // The step for an added key has no value until its source has been read.
-  const isWritten = source.expected > 0 && kv !== undefined && kv.value === value && kv.lease === step.lease;
+  const isWritten = source.expected > 0 && kv !== undefined && isAsWanted(step, kv);
   if (isWritten && (!source.isRemoved || from === undefined)) done.push({ step, revision: kv.modRevision });
   else if (kv !== undefined) changed.push({ key: source.key, reason: 'taken', canInclude: false, step });
   else if (from === undefined) changed.push({ key: source.key, reason: 'deleted', canInclude: false, step });

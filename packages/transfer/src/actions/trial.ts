@@ -3,7 +3,7 @@
 import { nameOf } from '../entries.js';
 import { TransferError } from '../messages.js';
 import type { Store, Transaction } from '../store.js';
-import { type ActionOptions, batchesOf, type Limits, type Step, transactionOf } from './plan.js';
+import { type ActionOptions, batchesOf, type Limits, leaseToPut, type Step, transactionOf } from './plan.js';
 import { isPrefixFull } from './prefix-quotas.js';
 import { isServerError } from './refusals.js';
 
@@ -51,7 +51,7 @@ export async function checkLeases(
       throw error;
     }
   };
-  const byLease = new Map(steps.filter(({ lease }) => lease).map((step) => [step.lease, step]));
+  const byLease = new Map(steps.filter(leaseToPut).map((step) => [step.lease, step]));
   for (const batch of batchesOf([...byLease.values()], limits)) {
     if (!(await isDenied(batch))) continue;
     for (const step of batch) {

@@ -19,9 +19,9 @@ export interface Write {
 
 export interface Undo {
   readonly writes: readonly Write[];
-  /** Whether a deleted key gets its lease back, if that has not ended. Otherwise it is left out. */
+  /** Whether the keys in {@link RestorePlan.leased} get their lease back. Otherwise they are left out. */
   readonly recreatesLeased: boolean;
-  /** Whether a key whose lease has ended is created without a lease. Otherwise it is left out. */
+  /** Whether a key whose lease has ended is restored without a lease. Otherwise it is left out. */
   readonly dropsEndedLeases: boolean;
 }
 
@@ -54,7 +54,7 @@ export async function readWrites(replay: Replay, range: KeyRange, revision: numb
 }
 
 /**
- * Plans to give keys the values that they had before the writes. It leaves out each key that is no longer as its write
+ * Plans to give keys the values and leases that they had before the writes. It leaves out each key that is no longer as its write
  * has left it.
  *
  * @throws TransferError, the errors of the store, or the reason of the signal

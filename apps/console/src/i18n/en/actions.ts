@@ -46,7 +46,7 @@ export const actions = {
     'With them, these keys are overwritten whatever value they have by then. A deleted key is created again, without a lease.',
   'changed.with.move': 'With them, those that exist are moved with the value that they have by then.',
   'changed.with.restore':
-    'With them, these keys become what they were, whatever value they have by then: those that did not exist are deleted. A deleted key is created again, without a lease.',
+    'With them, these keys become what they were, whatever value they have by then: those that did not exist are deleted. The others get the lease that the plan has for them.',
   'delete.explained': 'The key is removed for all clients. Its history keeps the value until the next compaction.',
   'delete.none': 'There is no such key any more.',
   'delete.selected': 'Delete what is selected?',
@@ -116,16 +116,20 @@ export const actions = {
   'restore.count': 'Restore {count}',
   'restore.dropLeases': 'Restore them without a lease: they never expire',
   'restore.expired': 'Keys whose lease has ended, and that are left out unless you choose otherwise: {count}',
-  'restore.explained':
-    'Keys get the values that they had. A key that exists keeps its present lease, and a deleted key gets the lease that it had.',
+  'restore.explained': 'Keys get the values and leases that they had. A key that had no lease gets none.',
   'restore.later': 'Also delete the keys that did not exist then: {count}',
+  'restore.lease': 'Lease: {from} → {to}',
+  'restore.noLease': 'none',
   'restore.some': 'Restore…',
   'restore.title': 'Restore revision {revision}',
   'undo.before': 'Before the change',
   'undo.count': 'Undo {count}',
-  'undo.explained': 'Keys get the values that they had before the change, and the keys that it created are deleted.',
-  'undo.leased': 'Keys that had a lease, and that are left out unless you choose otherwise: {count}',
-  'undo.recreateLeased': 'Create them with their lease: a lock among them blocks others again',
+  'undo.explained':
+    'Keys get the values and leases that they had before the change, and the keys that it created are deleted.',
+  'undo.leased':
+    'Keys that had a lease and are now deleted or have another one. They are left out unless you choose otherwise: {count}',
+  'undo.recreateLeased':
+    'Restore them with their lease: a lock among them blocks others again, and its present holder loses it',
   'undo.since': 'Keys that have changed again since, and that are left as they are: {count}',
   'undo.some': 'Undo…',
   'undo.title': 'Undo this change?',

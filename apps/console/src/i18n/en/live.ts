@@ -14,7 +14,7 @@ export const live = {
   'clients.delivery.SENT': 'sent',
   'clients.delivery.STARTS_LATER': 'starts after the change',
   'clients.forbidden': 'Only users with the role root can see who is connected.',
-  'clients.holder': 'Show the client',
+  'clients.holder': "Show the holder's client",
   'clients.key': 'Key, or name of a lock',
   'clients.leases': 'Renewed leases',
   'clients.lock': 'This key holds the lock, or leads the election. Waiting: {count}',

@@ -15,7 +15,7 @@ export const live: Readonly<Record<keyof typeof english, string>> = {
   'clients.delivery.SENT': '已发送',
   'clients.delivery.STARTS_LATER': '在该更改之后开始',
   'clients.forbidden': '只有具有 root 角色的用户才能查看谁已连接。',
-  'clients.holder': '显示客户端',
+  'clients.holder': '显示持有者的客户端',
   'clients.key': '键或锁的名称',
   'clients.leases': '续约的租约',
   'clients.lock': '该键持有锁，或在选举中领导。等待者：{count}',

@@ -66,7 +66,11 @@ export function ChangesPreview({ plan: { changes, counts }, wanted }: ChangesPre
   );
 }
 
-function Row({ change: { key, value, before } }: { readonly change: Change }): JSX.Element {
+function Row({
+  change: { key, value, before, lease = '', leaseBefore = '' },
+}: {
+  readonly change: Change;
+}): JSX.Element {
   const sides = [before, value === undefined ? undefined : { start: value, length: value.length }].filter(
     (each) => each !== undefined,
   );
@@ -79,6 +83,11 @@ function Row({ change: { key, value, before } }: { readonly change: Change }): J
     <tr>
       <td class="id">
         <OneLine text={keyLabel(key)} />
+        {lease !== leaseBefore && (
+          <div class="muted">
+            {t('restore.lease', { from: leaseBefore || t('restore.noLease'), to: lease || t('restore.noLease') })}
+          </div>
+        )}
       </td>
       {excerpts.map((text, i) => (
         <td key={i} class="id">

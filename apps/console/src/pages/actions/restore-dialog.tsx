@@ -21,13 +21,22 @@ interface RestoreDialogProps {
 export function RestoreDialog({ selection, revision, ...props }: RestoreDialogProps): JSX.Element {
   const { transferStore } = useSession();
   const [deletesLater, setDeletesLater] = useState(false);
+  const [recreatesLeased, setRecreatesLeased] = useState(false);
   const [dropsEndedLeases, setDropsEndedLeases] = useState(false);
   // The boxes stay while a plan is made, and if it is refused: deleting the later keys can make room in a full prefix.
-  const [{ later, expired }, onCompared] = useState<Pick<RestorePlan, 'later' | 'expired'>>({ later: 0, expired: [] });
+  const [{ later, leased, expired }, onCompared] = useState<Pick<RestorePlan, 'later' | 'leased' | 'expired'>>({
+    later: 0,
+    leased: [],
+    expired: [],
+  });
   const planning = usePlan(
     (options) =>
-      planRestore(transferStore, { selection, revision, deletesLater, dropsEndedLeases }, { ...options, onCompared }),
-    [deletesLater, dropsEndedLeases],
+      planRestore(
+        transferStore,
+        { selection, revision, deletesLater, recreatesLeased, dropsEndedLeases },
+        { ...options, onCompared },
+      ),
+    [deletesLater, recreatesLeased, dropsEndedLeases],
   );
   const { result: plan } = planning;
   const subject = subjectOf(selection);
@@ -47,6 +56,9 @@ export function RestoreDialog({ selection, revision, ...props }: RestoreDialogPr
       {(later > 0 || deletesLater) && (
         <Check label={t('restore.later', { count: later })} isOn={deletesLater} onChange={setDeletesLater} />
       )}
+      <LeftOut keys={leased} reason="undo.leased">
+        <Check label={t('undo.recreateLeased')} isOn={recreatesLeased} onChange={setRecreatesLeased} />
+      </LeftOut>
       <LeftOut keys={expired} reason="restore.expired">
         <Check label={t('restore.dropLeases')} isOn={dropsEndedLeases} onChange={setDropsEndedLeases} />
       </LeftOut>
