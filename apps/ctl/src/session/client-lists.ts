@@ -88,8 +88,10 @@ async function readPages(
     const { cause } = error as Error;
     const failure = cause instanceof CallError ? cause : toCallError(error);
     if (failedWith(failure, 'unimplemented')) throw new Error(UNKNOWN_TO_SERVER);
-    const reason = silence.signal.aborted ? 'no answer within --command-timeout' : failure.description;
-    throw new Error(failure.obstacle ?? `${settings.endpoints[0]}: ${reason}`, { cause: failure });
+    const reason = silence.signal.aborted ? 'timed out (--command-timeout)' : failure.description;
+    // A request that was still waiting for its connection has only the cancellation as its obstacle.
+    const obstacle = failure.obstacle === 'context canceled' ? undefined : failure.obstacle;
+    throw new Error(obstacle ?? `${settings.endpoints[0]}: ${reason}`, { cause: failure });
   } finally {
     clearTimeout(timer);
   }

@@ -1,7 +1,7 @@
 import { rpc } from '@kontiki/proto';
 import { fromLatin1 } from '@kontiki/std';
 import { systemClock } from '@kontiki/std/node';
-import { changesIn, type KeyChange, rangeOf, readHistory, type Selected } from '@kontiki/transfer';
+import { CompactedError, changesIn, type KeyChange, rangeOf, readHistory, type Selected } from '@kontiki/transfer';
 import { changeOf, replayOf } from './replay.js';
 import type { CallOptions, Session } from './session.js';
 
@@ -37,4 +37,14 @@ export async function* readChanges(
   const [kept] = 'key' in target && next.value > 1 ? (await read({ revision: next.value })).kvs : [];
   if (kept !== undefined && kept.modRevision < earliest) yield changeOf(kept);
   return next.value;
+}
+
+/** The revision at which the history begins, which only a watch tells. `undefined` if the watch fails otherwise. */
+export function oldestRevision(session: Session, target: Selected, compacted: number): Promise<number | undefined> {
+  return changesIn(replayOf(session, systemClock), rangeOf(target), { first: compacted, last: compacted })
+    .next()
+    .then(
+      () => undefined,
+      (error: unknown) => (error instanceof CompactedError ? error.oldest : undefined),
+    );
 }

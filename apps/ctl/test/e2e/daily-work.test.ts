@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { request } from 'node:http';
+import { type AddressInfo, createServer } from 'node:net';
 import { dirname, join } from 'node:path';
 import { rootCertificates } from 'node:tls';
 import { ServerProcess } from '@kontiki-tools/harness';
@@ -348,6 +349,26 @@ describe('history and kv restore', () => {
     expect((await ctl(`lease timetolive ${alive} --keys`)).stdout).toContain('[job/lock]');
   });
 
+  it('show the lease that a key loses, and let the key outlive it', async () => {
+    const lease = (await ctl('lease grant 500')).stdout.split(' ')[1]!;
+    await ctl('put cfg/db precious');
+    const restore = `kv restore cfg/db --apply --rev ${await revisionOf('history cfg/db')}`;
+    await ctl(`put cfg/db precious --lease ${lease}`);
+    expect((await ctl(restore)).stdout).toContain(`  lease: ${lease} -> none\n`);
+    await ctl(`lease revoke ${lease}`);
+    expect(await stored('cfg/db')).toBe('precious');
+  });
+
+  it('escape keys and values in a plan, as an import does', async () => {
+    const [key, value] = ['odd/a\n-\x1b[2J', 'v\r\x1b[2J'];
+    await ctl(`put ${key}`, { stdin: value });
+    const restore = `kv restore --prefix odd/ --rev ${await revisionOf('history --prefix odd/')}`;
+    await ctl('del --prefix odd/');
+    const imported = await ctl('kv import - --dry-run --format json', { stdin: JSON.stringify({ [key]: value }) });
+    for (const { stdout } of [await ctl(restore), imported])
+      expect(stdout).toContain('+ odd/a\\x0a-\\x1b[2J\n  + v\\x0d\\x1b[2J\n');
+  });
+
   it('say where the history ends, and restore the value that a compaction has kept', async () => {
     for (const line of ['put kept old', 'put other v']) await ctl(line);
     const compacted = await revisionOf('history other');
@@ -356,7 +377,7 @@ describe('history and kv restore', () => {
     expect([old, end]).toEqual(['PUT     kept  "old"', expect.stringContaining(`begins at revision ${compacted}`)]);
     expect(await ctl(`kv restore kept --rev ${compacted - 1}`)).toMatchObject({
       code: 1,
-      stderr: expect.stringContaining('compacted'),
+      stderr: expect.stringMatching(`compacted.*begins at revision ${compacted}.*--into-cluster`),
     });
     await ctl(`kv restore kept --apply ${/--rev \d+/.exec(remedy!)![0]}`);
     expect(await stored('kept')).toBe('old');
@@ -389,6 +410,22 @@ describe('clients', () => {
     watch.destroy();
   });
 
+  it('says how to find a key that does not exist', async () => {
+    await ctl('put /locks/pylock holder');
+    const [, search] = /"kontikictl (get .*)"/.exec((await ctl('clients pylock', TERMINAL)).stderr) ?? [];
+    expect((await ctl(`${search}`.replace('PREFIX', '/'))).stdout).toContain('/locks/pylock');
+    expect((await ctl('clients /locks/pylock', TERMINAL)).stderr).toBe('');
+  });
+
+  it('says that a frozen member has timed out', async () => {
+    const frozen = createServer().listen(0, '127.0.0.1');
+    await once(frozen, 'listening');
+    const env = { ETCDCTL_ENDPOINTS: `127.0.0.1:${(frozen.address() as AddressInfo).port}` };
+    const { stderr } = await ctl('clients --command-timeout=300ms', { env });
+    frozen.close();
+    expect(stderr).toContain('timed out');
+  });
+
   it('fails if it lacks the clients of a member', async () => {
     const [, id] = /Member +(\w+)/.exec((await ctl('member add new --learner --peer-urls=http://127.0.0.1:3')).stdout)!;
     const { code, stdout } = await ctl('clients');
@@ -413,7 +450,7 @@ describe('with authentication', () => {
     for (const line of ['put a/own v', 'del a/own']) await ctl(`--user ann:b ${line}`);
     expect(await ctl('--user ann:b history a/own', TERMINAL)).toMatchObject({
       stdout: expect.stringMatching(/~.*DELETE/),
-      stderr: expect.stringContaining('role root'),
+      stderr: expect.stringMatching(/role root.*--no-login.*console/),
     });
     expect((await ctl('--user root:a history a/own', TERMINAL)).stderr).toContain('--audit-log');
     expect(await ctl('--user ann:b history --prefix shop/')).toMatchObject({ code: 1, stdout: '' });

@@ -5,7 +5,7 @@ import { readClients } from '../../session/client-lists.js';
 import { prepare } from '../with-session.js';
 
 export const clients: Run = async (invocation) => {
-  const { args, flags } = invocation;
+  const { args, flags, host } = invocation;
   const [key, ...more] = args;
   const limit = flags.number('limit');
   if (more.length > 0) throw badArguments('clients takes one key at the most');
@@ -14,6 +14,10 @@ export const clients: Run = async (invocation) => {
   const { settings, print, limited } = await prepare(invocation);
   const { report, nowMs } = await readClients(settings, { key: toBytes(key ?? ''), limit, ...limited });
   print.show('clients', { report, nowMs });
+  if (report.key?.exists === false && host.stderr.isTerminal) {
+    const search = `${host.name} get --prefix --keys-only PREFIX`;
+    host.stderr.write(`clients takes an exact key, or the name of an etcd lock or election. "${search}" lists keys.\n`);
+  }
   const silent = report.members.flatMap(({ name, problem }) => (problem === undefined ? [] : [name]));
   if (silent.length > 0) throw new Exit(ExitCode.Error, `the list lacks the clients of ${silent.join(', ')}`);
 };

@@ -20,8 +20,8 @@ Asks every member who is connected to it: address, user, user agent, since when,
 and the leases that it renews. With authentication, only root may ask.
 
 With a key, it prints who watches the key, whether each watcher has been sent its last change, and who renews its lease.
-A member cannot know whether a client has received what it has sent. The name of a lock or an election stands for the
-key of its holder.
+A member cannot know whether a client has received what it has sent. The name of an etcd lock or election stands for the
+key of its holder. Other locks need their exact key, which "get --prefix --keys-only" lists.
 
 The exit code is 1 if a member does not answer. The clients of the others are printed nevertheless.
 `;
@@ -30,7 +30,9 @@ Prints a line for each change since the last compaction: its revision, time, typ
 the author. To undo a change, give the revision before it to "kv restore".
 
 A time with ~ is an estimate. Times need a member whose web console is on. Authors also need --audit-log on the members,
-and with authentication a password login with the role root.
+and with authentication a password login with the role root. A certificate that logs in, such as that of "cluster init",
+gets no authors, even with --user: use one from "cert issue NAME --no-login" with --user root, or the web console.
+On a terminal, standard error says why authors are missing.
 `;
 const DOCTOR_DESCRIPTION = `
 Asks the endpoints and all members that they list, and prints what is wrong, most urgent first, with the evidence and

@@ -11,10 +11,10 @@ import { exitWith, withSession } from '../with-session.js';
 const PAGE_REVISIONS = 200;
 const PAGE_CHANGES = 10_000;
 const MISSING = {
-  console: 'Times and authors need a member whose web console is on (--console=on).',
+  console: 'No times or authors: the web console of no endpoint has answered. Start a member with --console=on.',
   permission:
-    'The audit log could not be read. Authors need --user with the role root, and no certificate with a common name.',
-  'audit-log': 'Authors are recorded only by members that run with --audit-log.',
+    'No authors: the audit log could not be read. It needs the role root and a password, not a certificate login. Use --user root, with a certificate from "cert issue NAME --no-login" if one is required, or the web console.',
+  'audit-log': 'Authors are missing: a member keeps no audit log. To record future ones, start all with --audit-log.',
 } as const;
 
 export const history: Run = async (invocation) => {

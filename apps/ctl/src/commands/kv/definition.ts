@@ -19,11 +19,12 @@ command resumes an interrupted import. No key is deleted.
 `;
 
 const RESTORE_DESCRIPTION = `
-Gives a key, or all keys with a prefix, the values that they had at a revision. To undo a change, find its revision with
-"history", and restore the revision before it. Without --apply, the command only prints its plan.
+Gives a key, or all keys with a prefix, the values and leases that they had at a revision. To undo a change, find its
+revision with "history", and restore the revision before it. Without --apply, the command only prints its plan.
 
-Keys that were created later are kept. A deleted key that had a lease is left out, because a restored lock would block
-others. A key that exists keeps its present lease. Repeating the command resumes an interrupted restore.
+Keys that were created later are kept. A key that had no lease gets none. A key that had a lease is left out if that has
+ended, or if the key is now deleted or has another lease, because a restored lock would block or displace others.
+Repeating the command resumes an interrupted restore.
 `;
 
 const onConflict = (action: string): Flag => ({
@@ -102,12 +103,12 @@ export const kvCommand: Command = {
         {
           name: 'recreate-expired',
           type: 'bool',
-          usage: 'create deleted keys whose lease has ended; they never expire',
+          usage: 'restore keys whose earlier lease has ended; they never expire',
         },
         {
           name: 'recreate-leased',
           type: 'bool',
-          usage: 'create deleted keys whose lease still exists, with that lease',
+          usage: 'give keys their earlier lease even if they are deleted or have another one',
         },
         { name: 'rev', type: 'int', usage: 'the revision to go back to (required)' },
       ],

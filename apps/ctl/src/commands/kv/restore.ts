@@ -7,6 +7,8 @@ import { badArguments, Exit, ExitCode } from '../../process/exit.js';
 import { interruption } from '../../process/interruption.js';
 import { StatusLine } from '../../process/status-line.js';
 import { CallError } from '../../session/call-error.js';
+import { failedWith } from '../../session/error-kinds.js';
+import { oldestRevision } from '../../session/key-history.js';
 import { keyOrPrefix } from '../key-or-prefix.js';
 import { withSession } from '../with-session.js';
 import { connectedStore, onConflictOf } from './flag-values.js';
@@ -34,9 +36,15 @@ export const restore: Run = async (invocation) => {
     const store = connectedStore(connected, flags);
     const plan = await planRestore(store, { selection: [target], revision, ...choices }, { onProgress })
       .finally(() => status.close())
-      .catch((cause: unknown) => {
+      .catch(async (cause: unknown) => {
         if (!(cause instanceof TransferError || cause instanceof CallError)) throw cause;
-        throw new Exit(ExitCode.Error, `${cause.message}\nNothing was written`, { cause });
+        let { message } = cause;
+        if (failedWith(cause, 'Compacted')) {
+          const oldest = await oldestRevision(connected.session, target, revision);
+          if (oldest !== undefined) message += `. The history begins at revision ${oldest}`;
+          message += `. Earlier values need a backup: see --into-cluster in "${host.name} backup restore --help"`;
+        }
+        throw new Exit(ExitCode.Error, `${message}\nNothing was written`, { cause });
       });
     const { counts, later, leased, expired } = plan;
     await printChanges(
@@ -45,14 +53,14 @@ export const restore: Run = async (invocation) => {
     );
     list(
       choices.recreatesLeased
-        ? 'Created with their lease'
-        : 'Left out without --recreate-leased, because they had a lease',
+        ? 'Restored with their earlier lease'
+        : 'Left out without --recreate-leased, because they had a lease, and are deleted or have another one',
       leased,
     );
     list(
       choices.dropsEndedLeases
-        ? 'Created without a lease, so they never expire'
-        : 'Left out without --recreate-expired, because their lease has ended',
+        ? 'Restored without a lease, so they never expire'
+        : 'Left out without --recreate-expired, because their earlier lease has ended',
       expired,
     );
     if (later > 0 && !choices.deletesLater) say(`Newer keys that are kept without --delete-newer: ${later}`);
