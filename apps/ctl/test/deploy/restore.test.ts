@@ -6,7 +6,7 @@ import type { DataDirectory } from '../../src/deploy/plan/data-directories.js';
 import { describeRestore, describeRestoreStep } from '../../src/deploy/plan/describe-restore.js';
 import { droppedMembers, planRestore } from '../../src/deploy/plan/restore.js';
 import type { RestoreOptions, RestoreRecord } from '../../src/deploy/plan/restore-model.js';
-import { inputsOf, otherCa, type World, world } from './world.js';
+import { configOf, inputsOf, otherCa, type World, world } from './world.js';
 
 const RESTORED = { clusterId: 0xabcn };
 const BLANK = {
@@ -123,6 +123,12 @@ it.each<[string, (w: World) => unknown, Case, string]>([
     {},
     '--package',
   ],
+  [
+    'a setting that was not deployed',
+    (w) => Object.assign(w.folder.m2, { 'config.yml': `${configOf(2)}max-learners: 2\n` }),
+    {},
+    'max-learners yet',
+  ],
   ['data that has changed meanwhile', () => {}, { record: { stage: 'exchanging' } }, '--give-up'],
 ])('refuses %s', (_, change, given, remedy) => {
   const w = world();
@@ -133,6 +139,26 @@ it.each<[string, (w: World) => unknown, Case, string]>([
 it('accepts data without authentication when told to, and says how to enable it', () => {
   const plan = restore(world(), { record: { isAuthEnabled: false }, options: { allowsNoAuth: true } });
   expect(plan).toMatchObject({ refusal: '', warning: expect.stringContaining('cluster enable-auth') });
+});
+
+it('accepts a new setting once it has been copied, and warns if the data exceeds the quota', () => {
+  const w = world();
+  expect(restore(w).warning).toBe('');
+  w.each((machine, files) => {
+    files['config.yml'] += 'quota-backend-bytes: 50000000\n';
+    machine.files['config.yml'] = machine.record!.files['config.yml'] = files['config.yml']!;
+  });
+  expect(restore(w)).toMatchObject({ refusal: '', warning: expect.stringContaining('writes may be refused') });
+});
+
+it('prints a way back that starts the old cluster if a majority of it is left, and names the clients', () => {
+  const w = world();
+  w.unreachable.add('m3');
+  expect(restore(w, { options: { without: ['m3'] } }).wayBack.slice(-3)).toEqual([
+    '  cluster deploy --start m1,m2,backup',
+    expect.stringContaining('still lists m3'),
+    expect.stringContaining('restart all clients'),
+  ]);
 });
 
 it('drops read replicas, learners and the members of --without, and stops those that it reaches', () => {
@@ -149,7 +175,7 @@ it('drops read replicas, learners and the members of --without, and stops those 
   expect(warning).toMatch(
     /m3 is left out.*stay off.*cluster add m3=HOST.*\nm4 is left out of the cluster and the folder. To add/,
   );
-  expect(wayBack.at(-1)).toContain('lose-the-quorum.md');
+  expect(wayBack.join()).toContain('lose-the-quorum.md');
 });
 
 it.each<[string, (w: World) => unknown, Case, string]>([

@@ -3,6 +3,7 @@ import { refuseFlags } from '../../administration/flag-values.js';
 import { pointOf } from '../../backup/locations/open.js';
 import { checkAdminExpiry } from '../../cluster-folder/admin-expiry.js';
 import { ClusterFolder } from '../../cluster-folder/cluster-folder.js';
+import { BACKUP } from '../../cluster-folder/names.js';
 import type { Invocation, Run } from '../../command-line/command.js';
 import { readRestoreRecord, removeRestoreRecord, unfinishedRestore } from '../../deploy/folder/restore-record.js';
 import { readPackage, readWanted } from '../../deploy/folder/wanted.js';
@@ -72,8 +73,12 @@ function optionsOf({ args, flags }: Invocation): Omit<RestoreOptions, 'sshUser'>
   };
 }
 
-function afterGivingUp(folder: ClusterFolder, { stage, title, wayBack, id }: RestoreRecord): readonly string[] {
-  const deploy = folder.command(`cluster deploy --start ${folder.state.members.map(({ name }) => name).join()}`);
+function afterGivingUp(
+  folder: ClusterFolder,
+  { stage, title, wayBack, id, hasBackupUser }: RestoreRecord,
+): readonly string[] {
+  const names = [...folder.state.members.map(({ name }) => name), ...(hasBackupUser ? [BACKUP] : [])];
+  const deploy = folder.command(`cluster deploy --start ${names.join()}`);
   const states = {
     sending: [
       `The members have their old data. On their machines, you may delete the directories that end with .restoring-${id}.`,

@@ -28,7 +28,7 @@ export interface RestoreRecord {
   readonly revision: number;
   /** Hexadecimal. */
   readonly clusterId: string;
-  /** The size of one member's restored data. */
+  /** The size of the restored database. */
   readonly bytes: number;
   readonly isAuthEnabled: boolean;
   readonly hasBackupUser: boolean;

@@ -3,7 +3,7 @@
  */
 import { humanBytes } from '../../formats/human-bytes.js';
 import { obstacleToRenaming } from './data-directories.js';
-import { forcesNewCluster } from './member-config.js';
+import { differences, forcesNewCluster } from './member-config.js';
 import { configOf } from './model.js';
 import { refusalToReplace } from './refusals.js';
 import type { RestoreFacts, RestoreOptions, RestoreRecord } from './restore-model.js';
@@ -44,13 +44,24 @@ export function machineRefusals(
       ? [`The running cluster has other members than the folder. Run \`${wanted.command('cluster sync')}\``]
       : []),
     ...kept.flatMap((target) => {
-      const reason = refusalToReplace(target, situation) ?? dataRefusal(target, found, record);
+      const reason =
+        refusalToReplace(target, situation) ??
+        dataRefusal(target, found, record) ??
+        (isSending ? untriedSettings(target, situation) : undefined);
       return reason === undefined ? [] : [`${target.title} ${reason}`];
     }),
   ];
   return refusals.length === 0 && kept.length === 0
     ? ['No voting member would be left. Name fewer in --without']
     : refusals;
+}
+
+/** A deployment tries a setting on one member, and puts the old one back. A restore would stop all members with it. */
+function untriedSettings({ service, config }: Target, { wanted }: Situation): string | undefined {
+  const keys = config === undefined ? [] : differences(config, configOf(service)).map(({ key }) => key);
+  if (keys.length === 0) return undefined;
+  const filesOnly = wanted.command(`cluster deploy --files-only ${service.name}`);
+  return `has not got the folder's ${keys.join(', ')} yet. Undo that change, or deploy it first. For a stopped member, or without a quorum, run \`${filesOnly}\``;
 }
 
 function dataRefusal({ service, facts }: Target, found: RestoreFacts, record?: RestoreRecord): string | undefined {

@@ -3,6 +3,8 @@
  * stopped before any data is exchanged, and none is started before all have theirs.
  */
 import { shellWord } from '@kontiki/diagnosis/shell';
+import { SETTINGS_FILE } from '../../cluster-folder/names.js';
+import { limitsIn } from '../../cluster-folder/setting-values.js';
 import { planBackup } from './backup.js';
 import { BEFORE_RESTORE, obstacleToRenaming } from './data-directories.js';
 import { isReadReplica } from './member-config.js';
@@ -74,7 +76,12 @@ export function planRestore(restore: Restore, record: RestoreRecord): RestorePla
     record,
     steps.filter((step): step is Step => step.kind === 'install'),
   );
-  const warnings = [...record.notes, ...droppedWarnings(situation, record), ...backup.warnings];
+  const warnings = [
+    ...record.notes,
+    ...quotaWarnings(kept, record),
+    ...droppedWarnings(situation, record),
+    ...backup.warnings,
+  ];
   return { refusals, steps: refusals.length > 0 ? [] : [...all, ...backup.steps], warnings, wayBack };
 }
 
@@ -156,6 +163,16 @@ function isOwnMachine(target: Target, situation: Situation): boolean {
   return facts.configFile === `${service.name}/config.yml` && refusalToReplace(withoutPackage, situation) === undefined;
 }
 
+/** It is no refusal, because a cluster that only serves reads is better than none. */
+function quotaWarnings(kept: readonly Target[], { bytes }: RestoreRecord): readonly string[] {
+  const quota = Math.min(...kept.map(({ service }) => limitsIn(configOf(service)).quota));
+  if (bytes < quota) return [];
+  return [
+    `The restored data has ${bytes} bytes, and quota-backend-bytes is ${quota}, so writes may be refused. ` +
+      `Afterwards, raise it in ${SETTINGS_FILE}, deploy, and run \`kontikictl alarm disarm\``,
+  ];
+}
+
 function droppedWarnings(situation: Situation, { dropped }: RestoreRecord): readonly string[] {
   return dropped.map((name) => {
     const isStopped = situation.members.some((each) => each.service.name === name && isOwnMachine(each, situation));
@@ -208,13 +225,19 @@ function wayBackOf(
   const start = situation.wanted.command(
     `cluster deploy --start ${situation.options.start.filter((name) => !dropped.includes(name)).join()}`,
   );
-  const isWhole = old.length === kept.length && dropped.length === 0;
+  const hasQuorum = old.length === kept.length && old.length > situation.wanted.members.length / 2;
+  const [sync, remove] = ['cluster sync', 'cluster remove NAME'].map((words) => situation.wanted.command(words));
+  const rest =
+    dropped.length === 0
+      ? []
+      : [`The old cluster still lists ${dropped.join(', ')}: run \`${sync}\`, and \`${remove}\` for each.`];
   return [
     `The old data is kept beside the new one, in directories that end with ${BEFORE_RESTORE}${id}. To return to it, run:`,
     ...kept.map((target) => asRoot(target, 'systemctl', 'disable', '--now', UNITS.member)),
     ...renames,
-    isWhole
-      ? `  ${start}`
-      : 'Not all members of the old cluster are there, so then follow docs/guides/lose-the-quorum.md.',
+    ...(hasQuorum
+      ? [`  ${start}`, ...rest]
+      : ['The old cluster has lost members, so then follow docs/guides/lose-the-quorum.md.']),
+    'That lowers the revision, so also restart all clients that watch or cache keys.',
   ];
 }

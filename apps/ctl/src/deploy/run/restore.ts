@@ -77,7 +77,8 @@ export async function runRestore(invocation: Invocation, request: RestoreRequest
     ...(await describeSource(source!, data!, wanted, members[0]!.name, bumpRevision)),
   };
 
-  const plan = planRestore(restore, chosen);
+  // The backup may have gone on since an earlier run.
+  const plan = planRestore(restore, { ...chosen, notes: source?.notes ?? chosen.notes });
   const record = { ...chosen, wayBack: plan.wayBack, command: ['kontikictl', ...host.words].map(shellWord).join(' ') };
   host.stdout.write(`${describeRestore(wanted, found, record).join('\n')}\n`);
   for (const line of [...wanted.notes, ...plan.warnings.map((each) => `Warning: ${each}.`)])
@@ -106,9 +107,11 @@ export async function runRestore(invocation: Invocation, request: RestoreRequest
     record,
   );
   await performSteps(host, plan.steps, restoration).catch((cause: Error) => {
+    // Ctrl-C also ends ssh.
+    const problem = work.signal.aborted ? 'the restore was interrupted. The same command continues it.' : cause.message;
     const state = restoration.stage === 'sending' ? 'The members still have their old data. ' : '';
     throw new Error(
-      `${cause.message}\n${state}To abandon the restore instead, run \`${folder.command('cluster restore --give-up')}\`.`,
+      `${problem}\n${state}To abandon the restore instead, run \`${folder.command('cluster restore --give-up')}\`.`,
       { cause },
     );
   });

@@ -61,21 +61,22 @@ export class RestoredData {
       markCompacted: true,
       signal,
     });
-    const { findings, sizeBytes } = await verifyDirectory({ dataDirectory, walDirectory, signal });
+    const { findings } = await verifyDirectory({ dataDirectory, walDirectory, signal });
     if (findings.length > 0)
       throw new Error(`the restored data is not sound: ${findings[0]!.problem}. Choose another point`);
     const paths = isSeparate ? [dataDirectory, walDirectory] : [dataDirectory];
-    const member = { paths, clusterId: clusterId.toString(16), bytes: sizeBytes, ...(await readAccess(dataDirectory)) };
+    const member = { paths, clusterId: clusterId.toString(16), ...(await readDatabase(dataDirectory)) };
     this.#last = { name: service.name, member };
     return member;
   }
 }
 
-async function readAccess(dataDirectory: string): Promise<Pick<RestoredMember, 'isAuthEnabled' | 'users'>> {
+async function readDatabase(dataDirectory: string): Promise<Pick<RestoredMember, 'bytes' | 'isAuthEnabled' | 'users'>> {
   const file = await nodeFileSystem.open(join(dataDirectory, 'member', 'snap', 'db'), 'read');
   try {
     const text = (bytes: Uint8Array): string => Buffer.from(bytes).toString();
     return {
+      bytes: await file.size(),
       isAuthEnabled: (await SnapshotReader.table(file, 'auth')).some(
         ([key, value]) => text(key) === 'authEnabled' && value[0] === 1,
       ),
