@@ -31,7 +31,7 @@ const FIELDS = {
 const GATEWAY = ['kv/range', 'kv/compaction', 'cluster/member/remove', 'maintenance/status', 'lease/grant'];
 /** What a partitioned member may serve from its own copy, as etcd does. */
 const LOCAL =
-  /\/(Range|RangeStream|Watch|Measure|Status|Hash|HashKV|Snapshot|Defragment|MemberList|LeaseLeases|LeaseTimeToLive|Txn)$/i;
+  /\/(Range|RangeStream|Watch|Measure|Status|Hash|HashKV|Snapshot|Defragment|MemberList|LeaseLeases|LeaseTimeToLive|Txn)$|Clients\/List$/i;
 
 function verdictOf({ code, details }: RawAnswer): Verdict {
   if (/user name is empty|permission denied|invalid auth token|auth store is old/.test(details)) return 'denied';
