@@ -178,6 +178,18 @@ describe('dangerous settings', () => {
     expect(plan(stop(w), { filesOnly: ['m3'] }).lines).toEqual(['m3: copy config.yml']);
   });
 
+  it('lets a member that was removed and added again use other directories than before', () => {
+    const w = world();
+    w.machines.m3.files['config.yml'] = w.machines.m3.record!.files['config.yml'] += 'wal-dir: /wal\n';
+    Object.assign(w.machines.m3, STOPPED, { data: undefined });
+    expect(plan(w).refusal).toContain('another wal-dir');
+    // A voter may have voted before the cluster learned that it has started.
+    Object.assign(w.cluster!.members[2]!, { hasStarted: false });
+    expect(plan(w).refusal).toContain('another wal-dir');
+    Object.assign(w.cluster!.members[2]!, { isLearner: true });
+    expect(plan(w).lines.at(-1)).toBe('start m3');
+  });
+
   it('starts nothing while a machine, or the file of an unreachable one, has force-new-cluster', () => {
     const w = changeSetting(world(5));
     w.machines.m1.files['config.yml'] += 'force-new-cluster: true\n';

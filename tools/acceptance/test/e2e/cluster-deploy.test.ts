@@ -197,14 +197,16 @@ describe.skipIf(!canCreateMachines())('cluster deploy', () => {
   });
 
   it('removes the leader although each run is killed after one step, and its machine takes it again', async () => {
-    const leader = /10\.0\.0\.(\d):2379, .*, true, false,/.exec(await rig.run('kontikictl endpoint status'))![1]!;
-    const text = await rig.run(`interrupted kontikictl cluster remove m${leader} --dir ${DIR}`);
+    // m2 has a `wal-dir` of its own, which the member that replaces it does not have.
+    const id = /^(\w+), started, m2,/m.exec(await rig.run('kontikictl member list'))![1]!;
+    await rig.run(`kontikictl move-leader ${id}`);
+    const text = await rig.run(`interrupted kontikictl cluster remove m2 --dir ${DIR}`);
     expect(text).toMatch(/transfer the leadership[\s\S]*Its data is now in[\s\S]*Removed m/);
-    expect(readdirSync(rig.at("ann's cluster"))).not.toContain(`m${leader}`);
-    await rig.run(`kontikictl cluster add m${leader}=10.0.0.${leader} --dir ${DIR} && ${DEPLOY}`);
-    expect(
-      await rig.run(`ETCDCTL_ENDPOINTS=https://10.0.0.${leader}:2379 kontikictl get greeting --consistency s`),
-    ).toContain('mistake');
+    expect(readdirSync(rig.at("ann's cluster"))).not.toContain('m2');
+    await rig.run(`kontikictl cluster add m2=10.0.0.2 --dir ${DIR} && ${DEPLOY}`);
+    expect(await rig.run('ETCDCTL_ENDPOINTS=https://10.0.0.2:2379 kontikictl get greeting --consistency s')).toContain(
+      'mistake',
+    );
   });
 
   it('never creates the deleted user of the backup again, and takes another client', async () => {

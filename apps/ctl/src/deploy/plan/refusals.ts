@@ -96,12 +96,14 @@ const programs: Rule = ({ facts: { package: debian, missing } }, { options }) =>
   return `has version ${installedVersion}, and the package ${version}. Read docs/guides/upgrade.md, and add --allow-downgrade`;
 };
 
-const dangerousSetting: Rule = ({ service, facts, config, isRunning }, { wanted, options }) => {
+const dangerousSetting: Rule = ({ service, facts, config, isRunning, member }, { wanted, options }) => {
   const filesOnly = wanted.command(`cluster deploy --files-only ${service.name}`);
   const isForced = forcesNewCluster(configOf(service));
   const changed = config === undefined ? [] : identityChanges(config, configOf(service));
-  // Without data, a member has only directories to lose: its data may be in the old ones.
-  const moved = changed.filter((key) => facts.data !== undefined || key.endsWith('-dir'));
+  // A learner that has never started has nothing to lose. The file on its machine may be that of a removed member.
+  const isNew = member?.isLearner === true && !member.hasStarted && !isRunning;
+  // Without data, any other member has only directories to lose: its data may be in the old ones.
+  const moved = changed.filter((key) => facts.data !== undefined || (key.endsWith('-dir') && !isNew));
   if (options.filesOnly !== undefined) {
     const keys = [...(isForced && !forcesNewCluster(config ?? '') ? ['force-new-cluster'] : []), ...moved];
     if (!isRunning || keys.length === 0) return undefined;
