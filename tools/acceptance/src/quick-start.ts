@@ -30,8 +30,17 @@ export function parseQuickStart(name: string, path: string): QuickStart {
   if (found === undefined) {
     throw new Error(`${path} does not begin with a sentence, "npm install …", an example and its output`);
   }
-  const installs = found['packages']!.split(' ').filter((word) => !word.startsWith('-'));
+  const installs = found['packages']!.split(' ')
+    .filter((word) => !word.startsWith('-'))
+    .flatMap(packagesOf);
   return { name, installs, code: found['code']!, output: found['output']! };
+}
+
+/** The packages that an argument of `npm install` names. In the repository, it is a pattern for their tarballs. */
+function packagesOf(argument: string): readonly string[] {
+  if (!argument.endsWith('.tgz')) return [argument];
+  const libraries = /\/kontiki-\{?([a-z,]+)/.exec(argument)?.[1];
+  return libraries?.split(',').map((library) => `@kontiki/${library}`) ?? ['kontiki'];
 }
 
 /** The further examples of a package's README. Each must be a whole ES module. */

@@ -30,7 +30,11 @@ const EXPANSION_RULES: readonly Rule[] = [
   [/\$\{\w+\[\d+\]/, 'arrays begin at 0 in bash and at 1 in zsh; use separate variables'],
   [/(?<![$[])![\w!]/, 'an interactive shell expands "!" from its history; use single quotes'],
 ];
-const WINDOWS_RULE: Rule = [/[*{$'~;&(\\]|^ *(?:\w+=|export |bin\/)/, 'this must also work in PowerShell and cmd.exe'];
+/** No command installs a package's tarballs in every shell, so {@link TARBALL_RULE} applies to that one instead. */
+const WINDOWS_RULE: Rule = [
+  /(?<!^npm install .*CHECKOUT\/\S*)[*{$'~;&(\\]|^ *(?:\w+=|export |bin\/)/,
+  'this must also work in PowerShell and cmd.exe',
+];
 const TARBALL_RULE: Rule = [/\*\.tgz/, 'Windows does not expand this pattern; say what to run there'];
 
 /** @param file  the page's path in the repository */

@@ -10,8 +10,8 @@ const BY_NAME = /\b(?:npm (?:install|i|add)|pnpm add|yarn add)(?: -\S+)* (?:@kon
 const pages = execFileSync('git', ['ls-files', '*.md'], { cwd: repositoryRoot, encoding: 'utf8' })
   .split('\n')
   .filter((page) => page !== '' && existsSync(join(repositoryRoot, page)))
-  .map((page) => ({ page, text: readFileSync(join(repositoryRoot, page), 'utf8') }))
-  .filter(({ text }) => BY_NAME.test(text));
+  .map((page) => ({ page, text: readFileSync(join(repositoryRoot, page), 'utf8') }));
+const readmes = pages.filter(({ text }) => text.includes('CHECKOUT/'));
 
 /** The packages of this repository that must be installed together with one, and itself. */
 function neededBy(name: string): readonly string[] {
@@ -25,15 +25,20 @@ function neededBy(name: string): readonly string[] {
   ];
 }
 
-it.each(pages)('$page says first that the names are not on the registry, and what works instead', ({ text }) => {
-  const before = text.slice(0, text.search(BY_NAME)).replaceAll('\n', ' ');
-  expect(before).toMatch(/not on the npm registry yet.*npm run pack/);
-  // npm would ask the registry for every tarball that is left out.
-  const tarballs = [...before.matchAll(/\b(kontiki[a-z-]*?)(?:\{([a-z,]+)\})?-(?:\*|\[0-9\]\*)\.tgz/g)]
-    .flatMap(([, start, names = '']) => names.split(',').map((name) => `${start}${name}`))
-    .map((name) => name.replace('kontiki-', '@kontiki/'));
-  const [, command = ''] = /^npm install (.*)/m.exec(text) ?? [];
-  const named = command.split(' ').filter((word) => word.includes('kontiki'));
-  expect(tarballs).toEqual(expect.arrayContaining([...named, ...tarballs].flatMap(neededBy)));
+it('no page installs a package by its name', () => {
+  expect(pages.filter(({ text }) => BY_NAME.test(text)).map(({ page }) => page)).toEqual([]);
+  expect(readmes).not.toEqual([]);
+});
+
+it.each(readmes)('$page says how to pack the tarballs, and installs all that are needed', ({ text }) => {
+  expect(text.slice(0, text.indexOf('CHECKOUT/'))).toMatch(/not on the npm registry yet.*npm run pack/);
+  for (const [command] of text.matchAll(/^npm install .*CHECKOUT.*/gm)) {
+    // npm would ask the registry for every tarball that is left out.
+    const tarballs = [...command.matchAll(/\b(kontiki[a-z-]*?)(?:\{([a-z,]+)\})?-(?:\*|\[0-9\]\*)\.tgz/g)]
+      .flatMap(([, start, names = '']) => names.split(',').map((name) => `${start}${name}`))
+      .map((name) => name.replace('kontiki-', '@kontiki/'));
+    expect(tarballs).not.toEqual([]);
+    expect(tarballs).toEqual(expect.arrayContaining(tarballs.flatMap(neededBy)));
+  }
   if (text.includes('```ts\n')) expect(text).toContain('npx tsx');
 });

@@ -1,9 +1,10 @@
 // @ts-check
 // How the files of a package on the registry differ from those in the repository.
 
-/** The sentences with which a README explains the installation from a checkout. */
-const CHECKOUT_NOTE =
-  /^It is not on the npm registry yet\.(?:.*\n){1,2}.*`docs\/install\.md`.*\n+|^Until the packages are on the registry.*\n+/gm;
+/** The line with which a README explains the installation from a checkout. */
+const CHECKOUT_NOTE = /^It is not on the npm registry yet, .*\n+/gm;
+/** An argument of `npm install` that names tarballs, such as `CHECKOUT/dist/packages/kontiki-{wal,std}-*.tgz`. */
+const TARBALLS = /CHECKOUT\/dist\/packages\/(kontiki(?:ctl)?)(?:-\{?([a-z,]+)\}?)?-(?:\[0-9\])?\*\.tgz/g;
 const CHECKOUT_WORDS = /on\s+the\s+(?:npm\s+)?registry|dist\/packages/;
 
 /** The server's build wraps long strings at any character, with a backslash. */
@@ -46,7 +47,12 @@ export function publishedText(path, text, scope) {
  * @param {string} page
  */
 function withoutCheckoutNotes(path, page) {
-  const text = page.replace(CHECKOUT_NOTE, '');
+  const text = page
+    .replace(CHECKOUT_NOTE, '')
+    .replace(
+      TARBALLS,
+      (_, program, libraries) => libraries?.replace(/[a-z]+/g, '@kontiki/$&').replaceAll(',', ' ') ?? program,
+    );
   const [words] = CHECKOUT_WORDS.exec(text) ?? [];
   if (words === undefined) return text;
   throw new Error(`${path} would be published with "${words}": word this note as the other READMEs do`);
