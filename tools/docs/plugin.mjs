@@ -1,7 +1,13 @@
-// A TypeDoc plugin: titles of guides, and the grouping of the client's exports.
+// A TypeDoc plugin: titles of guides, and the grouping of exports.
 import { Comment, CommentTag, Converter, ReflectionKind } from 'typedoc';
 
-/** The group of an export, by its source file: the first matching path prefix counts. */
+/** What a newcomer needs. These exports come first on the page of the main entry point. */
+const START_HERE = {
+  '@kontiki/client': ['createClient', 'Client', 'json', 'isEtcdError'],
+  '@kontiki/mvcc': ['MvccStore', 'single', 'prefix', 'MvccError'],
+};
+
+/** The group of another export of the client, by its source file: the first matching path prefix counts. */
 const TOPICS = [
   ['admin/', 'Looking after the cluster'],
   ['lease/', 'Leases'],
@@ -25,9 +31,16 @@ export function load(app) {
     if (parameter.name === '__namedParameters') parameter.name = 'options';
   });
   app.converter.on(Converter.EVENT_RESOLVE_BEGIN, ({ project }) => {
-    if (project.name !== '@kontiki/client') return;
+    const first = START_HERE[project.name];
+    if (first === undefined) return;
     const [main] = project.getChildrenByKind(ReflectionKind.Module);
-    for (const child of main.children) categorize(project, child);
+    for (const name of first) {
+      if (!main.getChildByName([name])) app.logger.error(`${project.name} does not export ${name}`);
+    }
+    for (const child of main.children) {
+      if (first.includes(child.name)) categorize(child, 'Start here');
+      else if (project.name === '@kontiki/client') categorize(child, topicOf(project, child));
+    }
   });
   app.converter.on(Converter.EVENT_RESOLVE_END, ({ project }) => {
     // The page already has the name of the project.
@@ -36,9 +49,12 @@ export function load(app) {
   });
 }
 
-function categorize(project, reflection) {
+function topicOf(project, reflection) {
   const [, file = ''] = /\/src\/(.+)/.exec(project.getSymbolIdFromReflection(reflection)?.fileName ?? '') ?? [];
-  const [, topic] = TOPICS.find(([place]) => file.startsWith(place));
+  return TOPICS.find(([place]) => file.startsWith(place))[1];
+}
+
+function categorize(reflection, topic) {
   reflection.comment ??= new Comment();
   reflection.comment.blockTags.push(new CommentTag('@category', [{ kind: 'text', text: topic }]));
 }
