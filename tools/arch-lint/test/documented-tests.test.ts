@@ -18,6 +18,12 @@ describe('linked tests', () => {
     expect(problems('[anything](../src/lock.ts)')).toEqual([]);
   });
 
+  it('takes the titles from the comments after a link', () => {
+    expect(problems('- [lock.test.ts](../src/lock.test.ts)\n  <!-- a lock -->\n  <!-- a lock › is fair -->')).toEqual([
+      'docs/a.md:2 src/lock.test.ts has no test "is fair"',
+    ]);
+  });
+
   it('reports a test with another title, and a missing file', () => {
     expect(problems('[a lock](../src/lock.test.ts) [a lock › is exclusive](../src/lock.test.ts)')).toEqual([
       'docs/a.md:2 src/lock.test.ts has no test "is exclusive"',

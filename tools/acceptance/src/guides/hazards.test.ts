@@ -17,6 +17,7 @@ it.each([
   trial('etcdctl put /registry/configmaps/default/colour blue'),
   trial('kontikid --data-dir /var/lib/kontiki &'),
   trial('true') + procedure('kontikictl del greeting'),
+  `<!-- trial: lose m3\n\n${procedure('rm -r m3.data')}-->\n${procedure('rm -r m2.data')}`,
   procedure('kontikictl put invoices/7 paid'),
   procedure('kill -9 "$(cat m3.pid)"'),
   procedure('ssh 10.0.0.3 sudo systemctl kill --signal KILL kontikid'),

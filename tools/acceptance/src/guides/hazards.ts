@@ -6,7 +6,7 @@ export interface Hazard {
 
 interface Rule {
   readonly pattern: RegExp;
-  /** A trial is a `<details>` block, which sets up what the guide then repairs. The rest is meant for production. */
+  /** A trial is a `<!-- trial:` comment or a `<details>` block, which prepares an example. The rest is for production. */
   readonly where: 'trials' | 'procedures' | 'everywhere';
   readonly problem: string;
 }
@@ -58,7 +58,8 @@ export function findHazards(markdown: string): readonly Hazard[] {
   return markdown.split('\n').flatMap((text, i) => {
     const fence = /^ *```(\w*)/.exec(text);
     if (fence !== null) isCommand = fence[1] === 'sh' || fence[1] === 'shell';
-    else if (/^<\/?details>/.test(text)) isTrial = text.startsWith('<details>');
+    else if (/^(?:<details>|<!-- trial:)/.test(text)) isTrial = true;
+    else if (/^(?:<\/details>|-->)/.test(text)) isTrial = false;
     if (!isCommand) return [];
     const elsewhere = isTrial ? 'procedures' : 'trials';
     const broken = RULES.filter(({ pattern, where }) => where !== elsewhere && pattern.test(text));

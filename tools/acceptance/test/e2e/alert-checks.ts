@@ -27,17 +27,17 @@ const EXPIRE_SOON = 'kontikictl cert renew m1 --valid-for 1h; kontikictl cluster
 /** For each guide, the commands that run before a piece of its text. */
 const BEFORE: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'lose-the-quorum.md': {
-    '<details>': WATCH,
+    '<!-- trial:': WATCH,
     '## Recover from a surviving member': 'fires KontikiNoQuorum',
     '## If no member has survived': 'all_have greeting hello; ends KontikiNoQuorum',
   },
   'disk-full.md': {
-    '<details>': WATCH,
+    '<!-- trial:': WATCH,
     '## The quota is reached': 'fires KontikiNoSpace; fires KontikiQuotaNearlyUsed',
     '## Emergency compaction': `all_have big "$(cat value)"; ends 'KontikiNoSpace|KontikiQuotaNearlyUsed'`,
   },
   'damaged-member.md': {
-    '<details>': WATCH,
+    '<!-- trial:': WATCH,
     '## Find the corrupt member': 'fires KontikiCorrupt',
     // Before the guide writes this key again.
     'The cluster [completes the rebuild]': 'all_have greeting hello; ends KontikiCorrupt',

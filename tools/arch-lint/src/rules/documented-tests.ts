@@ -2,25 +2,25 @@ import { posix } from 'node:path';
 import type { Finding } from '../finding.js';
 import type { Repository } from '../repository.js';
 
-/** `[a lock › is exclusive](../src/lock.test.ts)`: a test with the groups it is in. */
-const TEST_LINK = /\[([^\]]+)\]\(([^)\s]+\.test\.ts)\)/g;
+/** A link to a test file. The comments after it name its tests, with their groups: `<!-- a lock › is exclusive -->`. */
+const TEST_LINK = /\[([^\]]+)\]\(([^)\s]+\.test\.ts)\)((?:\s*<!-- .+? -->)*)/g;
 
-/** Tests that are linked in documents must exist with that title. */
+/** Tests that are linked in documents must exist with their titles. Without a comment, the label is the title. */
 export function documentedTests(repository: Repository): Finding[] {
   return repository.files
     .filter((file) => file.endsWith('.md'))
-    .flatMap((file) =>
-      repository
-        .text(file)
-        .split('\n')
-        .flatMap((content, i) =>
-          [...content.matchAll(TEST_LINK)].flatMap(([, name, link]) => {
-            const problem = missing(repository, posix.join(posix.dirname(file), link!), name!);
-            const remedy = 'Correct the title, or write the test';
-            return problem === undefined ? [] : [{ file, line: i + 1, rule: 'linked tests exist', problem, remedy }];
-          }),
-        ),
-    );
+    .flatMap((file) => {
+      const page = repository.text(file);
+      return [...page.matchAll(TEST_LINK)].flatMap(({ 1: label, 2: link, 3: comments, index }) => {
+        const titles = [...comments!.matchAll(/<!-- (.+?) -->/g)].map(([, title]) => title!);
+        const line = page.slice(0, index).split('\n').length;
+        return (titles.length > 0 ? titles : [label!]).flatMap((title) => {
+          const problem = missing(repository, posix.join(posix.dirname(file), link!), title);
+          const remedy = 'Correct the title, or write the test';
+          return problem === undefined ? [] : [{ file, line, rule: 'linked tests exist', problem, remedy }];
+        });
+      });
+    });
 }
 
 function missing(repository: Repository, path: string, name: string): string | undefined {
