@@ -43,8 +43,7 @@ jobs:
         with: { persist-credentials: false }
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with: { node-version: 24, package-manager-cache: false }
-      - run: npm run tool -- executable
-      - run: npm run tool -- release:package
+      - run: npm run tool -- release:package --build
       - name: Run the smoke test on the programs in the archive
         env:
           ARCH: ${{ matrix.arch }}

@@ -5,17 +5,10 @@ import { join } from 'node:path';
 import { LICENSES_FILE } from '../executable/licenses.js';
 import { PROGRAMS } from '../executable/programs.js';
 import { root } from '../workspace.mjs';
+import { librariesOf } from './libraries.js';
 import { manualFiles } from './manual.js';
 import type { Release } from './release.js';
 import { StagingFolder } from './staging-folder.js';
-
-/** The shared libraries of the official Node binaries, other than glibc's, with their Debian packages. */
-const LIBRARY_PACKAGES: Readonly<Record<string, string>> = {
-  'libatomic.so.1': 'libatomic1',
-  'libgcc_s.so.1': 'libgcc-s1',
-  'libstdc++.so.6': 'libstdc++6',
-};
-const GLIBC = /^(lib(c|dl|m|pthread|rt)\.so|ld-linux)/;
 
 export interface DebianOptions {
   /** The folder to write to. */
@@ -67,18 +60,4 @@ function contentsOf({ executables, units }: Release): readonly File[] {
     ...manualFiles().map(([path, content]): File => [`usr/share/kontiki/manual/${path}`, content]),
     ['usr/share/doc/kontiki/copyright', licenses.join('\nThe programs contain the following works of others.\n\n')],
   ];
-}
-
-/** The packages that an executable needs. dpkg-shlibdeps would ask for the versions of the build machine's release. */
-function librariesOf(executable: string): readonly string[] {
-  const options = { encoding: 'utf8', maxBuffer: 2 ** 26 } as const;
-  const headers = execFileSync('readelf', ['--dynamic', '--version-info', '--wide', executable], options);
-  const minor = Math.max(...new Set(headers.match(/(?<=GLIBC_2\.)\d+/g)?.map(Number)));
-  const needed = [...headers.matchAll(/\(NEEDED\).*\[(.+)\]/g)].map(([, name]) => name!);
-  const others = needed.filter((name) => !GLIBC.test(name));
-  const unknown = others.find((name) => LIBRARY_PACKAGES[name] === undefined);
-  if (unknown !== undefined || minor < 0) {
-    throw new Error(`${executable} needs ${unknown ?? 'no glibc'}: build it with a Node binary from nodejs.org`);
-  }
-  return [`libc6 (>= 2.${minor})`, ...others.map((name) => LIBRARY_PACKAGES[name]!)];
 }

@@ -21,14 +21,19 @@ export function thirdPartyLicenses(node: string, bundles: readonly Bundle[]): st
   return [nodeLicense(node), ...packages.sort(), ofConsole].join(`\n${'-'.repeat(80)}\n\n`);
 }
 
-function nodeLicense(node: string): string {
-  const paths = NODE_LICENSES.map((path) => join(node, path));
-  const text = paths
+/** The licence that was installed with a Node binary. @param node  a path without symbolic links */
+export function findNodeLicense(node: string): string | undefined {
+  return NODE_LICENSES.map((path) => join(node, path))
     .filter((path) => existsSync(path))
     .map((path) => readFileSync(path, 'utf8'))
     .find((each) => each.includes('Node.js contributors'));
+}
+
+function nodeLicense(node: string): string {
+  const text = findNodeLicense(node);
   if (text === undefined) {
-    throw new Error(`Node's licence is not at ${paths[0]}. Name bin/node of a complete Node archive with --node`);
+    const path = join(node, NODE_LICENSES[0]!);
+    throw new Error(`Node's licence is not at ${path}. Name bin/node of a complete Node archive with --node`);
   }
   return `Node.js ${execFileSync(node, ['--version'], { encoding: 'utf8' })}\n${text}`;
 }

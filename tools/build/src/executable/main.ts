@@ -1,10 +1,5 @@
-import { mkdirSync, realpathSync, writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
 import { Command } from 'commander';
-import { bundle } from './bundle.js';
-import { LICENSES_FILE, thirdPartyLicenses } from './licenses.js';
-import { PROGRAMS } from './programs.js';
-import { writeExecutable } from './write-executable.js';
+import { buildExecutables } from './build-executables.js';
 
 const command = new Command('executable')
   .description('Builds kontikid and kontikictl as executables that contain Node. Downloads nothing.')
@@ -15,15 +10,7 @@ const options = command.opts<{ readonly node: string; readonly output: string }>
 
 try {
   if (process.platform !== 'linux') throw new Error('executables are built only on Linux; use npm run pack here');
-  const node = realpathSync(options.node);
-  const bundles = await Promise.all(PROGRAMS.map(bundle));
-  const licenses = thirdPartyLicenses(node, bundles);
-  mkdirSync(options.output, { recursive: true });
-  for (const [i, { name }] of PROGRAMS.entries()) {
-    writeExecutable(bundles[i]!, { node, output: resolve(options.output, name) });
-    console.log(join(options.output, name));
-  }
-  writeFileSync(join(options.output, LICENSES_FILE), licenses);
+  await buildExecutables(options.node, options.output);
 } catch (error) {
   command.error(`error: ${(error as Error).message}`);
 }

@@ -7,7 +7,7 @@ import { root } from '../workspace.mjs';
 import type { Bundle } from './bundle.js';
 
 /** The marker in Node's binary that says whether it contains an application. */
-const FUSE = 'NODE_SEA_FUSE_fce680ab2cc467b6e072b8b5df1996b2';
+export const FUSE = 'NODE_SEA_FUSE_fce680ab2cc467b6e072b8b5df1996b2';
 const POSTJECT = createRequire(import.meta.url).resolve('postject/dist/cli.js');
 
 export interface ExecutableOptions {
