@@ -17,12 +17,14 @@ export interface HolderRenewal {
   readonly names: readonly string[];
   readonly added: Scope;
   readonly replacesKey: boolean;
+  /** Whether to record that, from now on, certificates of members and applications last as long as their CA. */
+  readonly becomesLongLived: boolean;
 }
 
 /** Renews the certificates of members and clients. @returns whether CA files were brought up to date too */
 export async function renewHolders(
   context: FolderContext,
-  { names, added, replacesKey }: HolderRenewal,
+  { names, added, replacesKey, becomesLongLived }: HolderRenewal,
 ): Promise<boolean> {
   const { folder, say } = context;
   const all = await folder.holders();
@@ -30,6 +32,7 @@ export async function renewHolders(
   if (unknown !== undefined)
     throw new Error(`${folder.path} has no ${unknown}, only ${all.map(({ name }) => name).join(', ')}`);
   const authority = await context.openAuthority();
+  if (becomesLongLived) await folder.update({ longLived: folder.state.trusted });
   const issuers = (await Promise.all(folder.state.trusted.map((each) => folder.authorityChain(each)))).flat();
   const renewed = new Map<string, Chain>();
   const caFiles = new Map<string, Chain>();

@@ -74,13 +74,24 @@ it.each([
   expect(daysLeft()).toEqual([365, 365, 365, 365]);
 });
 
-it('a folder of an earlier release keeps the default of a year', async () => {
+it('a folder of an earlier release keeps the default of a year, until cert renew --long-lived', async () => {
   await setUp();
   const { format, members, signer, trusted } = JSON.parse(bench.read('c/cluster.json'));
   expect(format).toBe(1);
   bench.write('c/cluster.json', JSON.stringify({ format, members, signer, trusted }));
+  for (const other of ['m1', 'ca', '--valid-for 90d', OTHER_CA]) {
+    const { code, stderr } = await bench.ctl(`cert renew --long-lived ${other} --dir @/c`);
+    expect(code).not.toBe(0);
+    expect(stderr).toContain('cannot be used here');
+  }
   await succeeds('cert renew');
   expect(daysLeft()).toEqual([365, 365, 365, 365]);
+
+  await succeeds('cert renew --long-lived');
+  expect(daysLeft()).toEqual([3650, 3650, 365, 365]);
+  passDays(100);
+  await succeeds('cert renew');
+  expect(daysLeft()).toEqual([3550, 3550, 365, 365]);
 });
 
 it.each([

@@ -92,6 +92,11 @@ export const certCommand: Command = {
           usage: 'lifetime of the certificates (default as in cluster init, or 3650d for a CA)',
         },
         {
+          name: 'long-lived',
+          type: 'bool',
+          usage: 'make certificates of members and applications last as long as the CA, now and by default',
+        },
+        {
           name: 'new-key',
           type: 'bool',
           usage: 'also replace the private keys; the old ones stay valid until the CA is replaced',

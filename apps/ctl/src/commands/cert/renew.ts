@@ -20,6 +20,9 @@ export const renew: Run = async (invocation) => {
   const { args, flags } = invocation;
   const added = { hosts: flags.list('add-host').map(parseHost), usages: usagesOf(flags, 'add-usage') };
   if (args.length === 0) refuseFlags(flags, ADDING, 'name the certificate that gets it');
+  if (args.length > 0) refuseFlags(flags, ['long-lived'], 'it applies to the whole folder, so give no names');
+  if (flags.isOn('long-lived'))
+    refuseFlags(flags, ['valid-for', 'ca-cert'], "--long-lived uses the lifetime of the folder's CA");
   if (args.includes('ca')) refuseFlags(flags, ['new-key'], 'a CA gets a new key with `cert replace-ca`');
   if (flags.isSet('ca-cert')) refuseFlags(flags, ['new-key'], 'without a cluster folder, use `cert issue`');
   if (flags.isSet('ca-cert') && !args.includes('ca')) return renewNamedFiles(invocation, added);
@@ -36,7 +39,8 @@ export const renew: Run = async (invocation) => {
 async function renewInFolder(invocation: Invocation, folder: ClusterFolder, added: Scope): Promise<void> {
   const { args, flags, host } = invocation;
   const replacesKey = flags.isOn('new-key');
-  const hasNewCaFiles = await renewHolders(contextOf(invocation, folder), { names: args, added, replacesKey });
+  const renewal = { names: args, added, replacesKey, becomesLongLived: flags.isOn('long-lived') };
+  const hasNewCaFiles = await renewHolders(contextOf(invocation, folder), renewal);
   for (const { name } of args.length === 0 ? await absentClients(folder) : []) {
     host.stdout.write(
       `Warning: ${name} is not in the folder, and was not renewed. Unless it has left or its key has leaked, ${absenceRemedy(folder, name)}\n`,
