@@ -6,19 +6,20 @@ cd "$(dirname "$0")/../.." || exit
 target="$PWD/.setup/release"
 version=0.5.0
 commit=388c242702c35e7f111c073bda7b25a6e8fd860b
+pins="$commit jose yaml"
 
-[ "$(cat "$target/.pins" 2>/dev/null)" = "$commit" ] && exit 0
+[ "$(cat "$target/.pins" 2>/dev/null)" = "$pins" ] && exit 0
 work=$(mktemp -d) || exit
 trap 'rm -rf "$work"' EXIT
 rm -rf "$target"
-# A shallow clone lacks the commit. The server's bundle contains all of its libraries but one.
+# A shallow clone lacks the commit. The server's bundle contains all of its libraries but two.
 if { git cat-file -e "$commit" 2>/dev/null || git fetch --quiet --depth=1 origin "$commit"; } &&
   git archive "$commit" | tar -x -C "$work" &&
   (cd "$work" && node tools/setup/setup.mjs server >/dev/null) &&
   mkdir -p "$target/node_modules" &&
   cp -R "$work/apps/server/dist" "$work/apps/server/package.json" "$target" &&
-  cp -RL "$work/apps/server/node_modules/jose" "$target/node_modules" &&
-  echo "$commit" >"$target/.pins"; then
+  cp -RL "$work"/apps/server/node_modules/{jose,yaml} "$target/node_modules" &&
+  echo "$pins" >"$target/.pins"; then
   echo "Kontiki $version is in .setup/release"
 else
   echo "could not build Kontiki $version: the tests of mixed releases will say they were skipped"

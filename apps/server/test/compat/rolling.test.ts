@@ -1,27 +1,77 @@
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Client, findEtcdOf, freePorts, type ServerKind, ServerProcess } from '@kontiki-tools/harness';
-import { afterAll, expect, it } from 'vitest';
+import { setTimeout } from 'node:timers/promises';
+import {
+  Client,
+  findEarlierKontiki,
+  findEtcdOf,
+  freePorts,
+  ok,
+  repositoryRoot,
+  type ServerOptions,
+  ServerProcess,
+} from '@kontiki-tools/harness';
+import { afterEach, beforeEach, expect, it } from 'vitest';
 
 const etcd36 = findEtcdOf('3.6');
 const etcd37 = findEtcdOf('3.7');
+const earlier = findEarlierKontiki();
 
 /** One member whose program changes; ports and data stay. */
 interface RollingMember {
   server: ServerProcess;
   /** Starts another program on the same directory. */
-  replace(kind: ServerKind, etcd?: string): Promise<void>;
+  replace(program: ServerOptions): Promise<void>;
 }
 
-const root = mkdtempSync(join(tmpdir(), 'kontiki-rolling-'));
-const members: RollingMember[] = [];
-let isWriting = true;
-afterAll(async () => {
+let root: string;
+let members: RollingMember[];
+let isWriting: boolean;
+beforeEach(() => {
+  root = mkdtempSync(join(tmpdir(), 'kontiki-rolling-'));
+  members = [];
+  isWriting = true;
+});
+afterEach(async () => {
   isWriting = false;
   await Promise.all(members.map(({ server }) => server.dispose()));
   rmSync(root, { recursive: true, force: true, maxRetries: 5 });
 });
+
+async function startCluster(programs: readonly ServerOptions[]): Promise<void> {
+  const ports = await freePorts(2 * programs.length);
+  const peer = (i: number): string => `http://127.0.0.1:${ports[2 * i + 1]}`;
+  const initialCluster = programs.map((_, i) => `m${i}=${peer(i)}`).join();
+  for (const [i, first] of programs.entries()) {
+    const directory = join(root, `m${i}`);
+    mkdirSync(directory);
+    const create = (program: ServerOptions): ServerProcess =>
+      ServerProcess.ofMember({
+        ...program,
+        member: {
+          name: `m${i}`,
+          clientPort: ports[2 * i]!,
+          peerPort: ports[2 * i + 1]!,
+          advertisedPeerUrl: peer(i),
+          initialCluster: () => initialCluster,
+          initialClusterState: () => 'new',
+          directory,
+        },
+      });
+    const member: RollingMember = {
+      server: create(first),
+      async replace(program) {
+        await member.server.stop();
+        member.server = create(program);
+        await member.server.startAgain();
+      },
+    };
+    members.push(member);
+  }
+  for (const { server } of members) server.launch();
+  await Promise.all(members.map(({ server }) => server.ready()));
+}
 
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 
@@ -43,6 +93,13 @@ function write(): { readonly acknowledged: Set<string>; readonly ended: Promise<
   return { acknowledged, ended: one() };
 }
 
+async function countHashes(clients: readonly Client[]): Promise<number> {
+  const reads = await Promise.all(clients.map(({ kv }) => ok(kv.range({ key: bytes('any') }))));
+  const revision = Math.min(...reads.map(({ header }) => header!.revision));
+  const replies = await Promise.all(clients.map(({ maintenance }) => ok(maintenance.hashKV({ revision }))));
+  return new Set(replies.map(({ hash }) => hash)).size;
+}
+
 /** Every member has each acknowledged write, and all have the same data. */
 async function check(acknowledged: ReadonlySet<string>): Promise<void> {
   const expected = [...acknowledged];
@@ -51,65 +108,35 @@ async function check(acknowledged: ReadonlySet<string>): Promise<void> {
     const reads = await Promise.all(
       clients.map(({ kv }) => kv.range({ key: Uint8Array.of(0), rangeEnd: Uint8Array.of(0), keysOnly: true })),
     );
-    const revisions = reads.map((read) => {
+    for (const read of reads) {
       if (!read.ok) throw new Error(read.details);
       const keys = new Set(read.response.kvs.map(({ key }) => Buffer.from(key).toString()));
       expect(expected.filter((key) => !keys.has(key))).toEqual([]);
-      return read.response.header!.revision;
-    });
-    const revision = Math.min(...revisions);
-    const hashes = await Promise.all(clients.map(({ maintenance }) => maintenance.hashKV({ revision })));
-    expect(new Set(hashes.map((each) => (each.ok ? each.response.hash : each.details))).size).toBe(1);
+    }
+    // A compaction between two requests changes the hash.
+    await expect.poll(() => countHashes(clients), { timeout: 30_000 }).toBe(1);
   } finally {
     for (const client of clients) client.close();
   }
 }
 
-async function clusterVersion(): Promise<string> {
-  const response = await fetch(`${members[0]!.server.clientUrl}/version`);
-  return ((await response.json()) as { etcdcluster: string }).etcdcluster;
+async function versionsOf({ server }: RollingMember): Promise<Record<'etcdcluster' | 'kontiki', string>> {
+  const response = await fetch(`${server.clientUrl}/version`);
+  return (await response.json()) as Record<'etcdcluster' | 'kontiki', string>;
 }
+
+const clusterVersion = async (): Promise<string> => (await versionsOf(members[0]!)).etcdcluster;
 
 it.skipIf(etcd36 === undefined || etcd37 === undefined)(
   'a cluster with Kontiki goes from etcd 3.6 to 3.7 and back under load, and loses nothing',
   async () => {
-    const ports = await freePorts(6);
-    const peer = (i: number): string => `http://127.0.0.1:${ports[2 * i + 1]}`;
-    const initialCluster = [0, 1, 2].map((i) => `m${i}=${peer(i)}`).join();
-    for (const i of [0, 1, 2]) {
-      const directory = join(root, `m${i}`);
-      mkdirSync(directory);
-      const create = (kind: ServerKind, etcd?: string): ServerProcess =>
-        ServerProcess.ofMember({
-          kind,
-          ...(etcd !== undefined && { etcd }),
-          member: {
-            name: `m${i}`,
-            clientPort: ports[2 * i]!,
-            peerPort: ports[2 * i + 1]!,
-            advertisedPeerUrl: peer(i),
-            initialCluster: () => initialCluster,
-            initialClusterState: () => 'new',
-            directory,
-          },
-        });
-      const member: RollingMember = {
-        server: i === 0 ? create('kontiki') : create('etcd', etcd36),
-        async replace(kind, etcd) {
-          await member.server.stop();
-          member.server = create(kind, etcd);
-          await member.server.startAgain();
-        },
-      };
-      members.push(member);
-    }
-    for (const { server } of members) server.launch();
-    await Promise.all(members.map(({ server }) => server.ready()));
+    const old = { kind: 'etcd', etcd: etcd36! } as const;
+    await startCluster([{ kind: 'kontiki' }, old, old]);
     await expect.poll(clusterVersion, { timeout: 30_000 }).toBe('3.6.0');
     const { acknowledged, ended } = write();
 
     for (const member of members.slice(1)) {
-      await member.replace('etcd', etcd37);
+      await member.replace({ kind: 'etcd', etcd: etcd37! });
       await check(acknowledged);
     }
     await expect.poll(clusterVersion, { timeout: 30_000 }).toBe('3.7.0');
@@ -130,12 +157,87 @@ it.skipIf(etcd36 === undefined || etcd37 === undefined)(
       status.close();
     }
     for (const member of members.slice(1)) {
-      await member.replace('etcd', etcd36);
+      await member.replace(old);
       await check(acknowledged);
     }
     isWriting = false;
     await ended;
     await check(acknowledged);
     expect(acknowledged.size).toBeGreaterThan(100);
+  },
+);
+
+/** Gives the settings to the first member as flags, to the second in its file, and to the third as variables. */
+function withSettings(index: number, settings: Readonly<Record<string, string>>): ServerOptions {
+  const entries = Object.entries(settings);
+  if (index === 0) return { kind: 'kontiki', flags: entries.map(([name, value]) => `--${name}=${value}`) };
+  if (index === 2) {
+    const variables = entries.map(([name, value]) => [`KONTIKI_${name.toUpperCase().replaceAll('-', '_')}`, value]);
+    return { kind: 'kontiki', env: Object.fromEntries(variables) };
+  }
+  const { clientUrl, peerUrl, dataDirectory } = members[index]!.server;
+  const own = {
+    name: `m${index}`,
+    'data-dir': dataDirectory,
+    'listen-client-urls': clientUrl,
+    'advertise-client-urls': clientUrl,
+    'listen-peer-urls': peerUrl,
+    'initial-advertise-peer-urls': peerUrl,
+  };
+  const file = join(root, 'config.yml');
+  writeFileSync(
+    file,
+    Object.entries({ ...own, ...settings })
+      .map(([name, value]) => `${name}: ${value}\n`)
+      .join(''),
+  );
+  return { kind: 'kontiki', flags: [`--config-file=${file}`] };
+}
+
+it.skipIf(earlier === undefined)(
+  'a cluster of 0.5.0 is upgraded with the setting for history and rolled back under load, and loses no write',
+  async () => {
+    const guide = readFileSync(join(repositoryRoot, 'docs/guides/upgrade.md'), 'utf8');
+    const [, toRemove] = /## Roll back.*?Remove `([a-z-]+)`\W* from command lines/s.exec(guide)!;
+    const retention = { 'auto-compaction-retention': '1s' };
+    const withHistory = { ...retention, 'auto-compaction-min-bytes': '64MiB' };
+    const old = (program: ServerOptions): ServerOptions => ({ ...program, kontiki: earlier! });
+    const releases = async () => (await Promise.all(members.map(versionsOf))).map(({ kontiki }) => kontiki);
+    await startCluster(Array(3).fill(old(withSettings(0, retention))));
+    const { acknowledged, ended } = write();
+    const replace = async (index: number, program: ServerOptions): Promise<void> => {
+      await members[index]!.replace(program);
+      const count = acknowledged.size;
+      await expect.poll(() => acknowledged.size, { timeout: 30_000 }).toBeGreaterThan(count + 150);
+      await check(acknowledged);
+    };
+    const read = async (revision: number) => {
+      const client = new Client(members[0]!.server.endpoint);
+      return client.kv.range({ key: bytes('any'), revision }).finally(() => client.close());
+    };
+
+    for (const i of members.keys()) await replace(i, withSettings(i, withHistory));
+    expect(await releases()).not.toContain('0.5.0');
+    const { revision } = (await ok(read(0))).header!;
+    // Several times the retention, after which 0.5.0 would have compacted that revision.
+    await setTimeout(4000);
+    expect(await read(revision)).toMatchObject({ ok: true });
+
+    await expect(members[0]!.replace(old(withSettings(0, withHistory)))).rejects.toThrow(toRemove);
+    const remaining = Object.entries(withHistory).filter(([name]) => name !== toRemove);
+    await replace(0, old(withSettings(0, Object.fromEntries(remaining))));
+    for (const i of [1, 2]) {
+      const logged = members[i]!.server.log(Number.MAX_SAFE_INTEGER).length;
+      await replace(i, old(withSettings(i, withHistory)));
+      const log = members[i]!.server.log(Number.MAX_SAFE_INTEGER).slice(logged);
+      expect(log).toMatch(/"warn".*auto.compaction.min.bytes/i);
+    }
+    expect(await releases()).toEqual(Array(3).fill('0.5.0'));
+    await expect
+      .poll(() => read(revision), { timeout: 30_000 })
+      .toMatchObject({ details: expect.stringContaining('compacted') });
+    isWriting = false;
+    await ended;
+    await check(acknowledged);
   },
 );
