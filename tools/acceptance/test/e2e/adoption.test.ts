@@ -27,7 +27,7 @@ const strictly = (commands: string): string => `trap 'trap - ERR; return 1' ERR\
 it.skipIf(!isPossible)('a cluster of 0.4.0 adopts deploy, keeps its functions, and removes its timer', async () => {
   await using rig = await DeployedMachines.create();
   const run = (commands: string): Promise<string> => rig.run(strictly(commands));
-  const upgrade = new Runbook('docs/guides/upgrade.md#adopt-cluster-deploy');
+  const upgrade = new Runbook('docs/reference/earlier-releases.md#adopt-cluster-deploy');
   const setQuota = (bytes: number): string =>
     `sed -i 's/^#\\? \\?quota-backend-bytes:.*/quota-backend-bytes: ${bytes}/' cluster/settings.yml`;
   const expectQuota = async (bytes: number): Promise<void> => {
@@ -54,7 +54,7 @@ it.skipIf(!isPossible)('a cluster of 0.4.0 adopts deploy, keeps its functions, a
   await run('kontikictl cluster deploy');
   expect(await run('kontikictl cluster deploy')).toContain('Nothing to do');
 
-  await run(upgrade.block('longLived'));
+  await run(upgrade.block('--long-lived'));
   await run(upgrade.block('authorized_keys'));
   for (const file of keyFiles) expect(readFileSync(file, 'utf8')).toBe('key of/a+person\n');
   await run(`test ! -e .ssh/id_ed25519

@@ -56,10 +56,11 @@ ssh 10.0.0.4 cat /etc/kontiki/shop/client.crt | cmp - cluster/shop/client.crt`,
   'upgrade.md': {
     '[Install](../install.md) the new': NEW_PACKAGE,
     '## Roll back': `${allRun(2)}\nkontikictl snapshot status cluster/before-upgrade.db`,
-    '## Adopt cluster deploy': `rm kontiki_2_all.deb && mv earlier.deb kontiki_1_all.deb
+    '## From 0.5.0': `rm kontiki_2_all.deb && mv earlier.deb kontiki_1_all.deb
+sed -i '/^auto-compaction-min-bytes:/d' cluster/settings.yml
 ${new Runbook('docs/guides/upgrade.md').code('--allow-downgrade')}
 ${allRun(1)}`,
-    'The command also works on a member that was killed': `kontikictl cluster deploy --start m1
+    '## From 0.4.0 or earlier': `${new Runbook('docs/reference/earlier-releases.md').block('--to-format 1')}kontikictl cluster deploy --start m1
 ssh 10.0.0.1 journalctl --unit kontikid | grep 'has format 2 now'
 kontikictl endpoint health`,
   },
