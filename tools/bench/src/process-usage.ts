@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 
 /** The resources that a process has used since its start. */
 export interface Usage {
@@ -50,6 +50,29 @@ export function cpuSecondsOf(pid: number): number | undefined {
 /** The same for the main thread, which runs JavaScript in Node. @throws Error if it has ended */
 export function mainThreadSecondsOf(pid: number): number {
   return parseCpuSeconds(readFileSync(`/proc/${pid}/task/${pid}/stat`, 'latin1'));
+}
+
+/**
+ * Starts to count the CPU time of a process in nanoseconds instead of ticks, which are too coarse for an idle one. A
+ * thread that ends meanwhile is not counted.
+ * @returns a function that gives the seconds since this call
+ */
+export function startCpuTimer(pid: number): () => number {
+  const before = nanosecondsByThread(pid);
+  return () => [...nanosecondsByThread(pid)].reduce((sum, [id, now]) => sum + now - (before.get(id) ?? 0), 0) / 1e9;
+}
+
+function nanosecondsByThread(pid: number): ReadonlyMap<string, number> {
+  const times = new Map<string, number>();
+  for (const id of readdirSync(`/proc/${pid}/task`)) {
+    try {
+      times.set(id, Number.parseInt(readFileSync(`/proc/${pid}/task/${id}/schedstat`, 'latin1'), 10));
+    } catch (error) {
+      // Any thread but the main one may have ended since it was listed.
+      if (id === String(pid)) throw error;
+    }
+  }
+  return times;
 }
 
 /** @param stat a line of `/proc/<pid>/stat`, in which the name may contain anything. @see proc(5) */

@@ -1,12 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Figures } from '../figure.js';
 import type { Load, LoadContext } from '../load.js';
+import { startCpuTimer } from '../process-usage.js';
 import type { RestartTimes } from '../server.js';
 import { spread } from '../spread.js';
 
 const STARTS = 5;
-/** After this time an idle server has finished its background work. */
-const SETTLE_MS = 2_000;
 
 /** What a member without data needs: an edge device, a sidecar, a test. */
 export const emptyMember: Load = {
@@ -21,20 +20,22 @@ export const emptyMember: Load = {
   prepare: (stage) => Promise.resolve({ run: async () => ({ figures: await run(stage) }) }),
 };
 
-async function run({ server }: LoadContext): Promise<Figures> {
+async function run({ server, shape }: LoadContext): Promise<Figures> {
   const starts: (RestartTimes & { readonly cpuMs: number })[] = [];
   for (let i = 0; i < STARTS; i++) {
     const times = await server.restart();
     starts.push({ ...times, cpuMs: server.usage().cpuSeconds * 1e3 });
   }
-  await sleep(SETTLE_MS);
-  const before = server.usage().cpuSeconds;
-  await sleep(SETTLE_MS);
-  const { cpuSeconds, rssBytes } = server.usage();
+  // The first half is left to the background work of the start: V8 shrinks its heap after about eight seconds.
+  const halfSeconds = shape.steadySeconds / 2;
+  await sleep(halfSeconds * 1e3);
+  const cpuSeconds = startCpuTimer(server.pid);
+  await sleep(halfSeconds * 1e3);
+  const idleCpuMs = (cpuSeconds() * 1e3) / halfSeconds;
   return {
     startMs: spread(starts.map(({ startMs }) => startMs)).median,
     startCpuMs: spread(starts.map(({ cpuMs }) => cpuMs)).median,
-    emptyMegabytes: rssBytes / 1e6,
-    idleCpuMs: ((cpuSeconds - before) * 1e6) / SETTLE_MS,
+    emptyMegabytes: server.usage().rssBytes / 1e6,
+    idleCpuMs,
   };
 }
