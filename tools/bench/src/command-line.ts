@@ -102,7 +102,11 @@ function command(): Command {
     .option('--servers <kinds>', 'of kontiki,etcd (default: both)', listOf(serverKindArgument))
     .option('--runs <n>', 'runs of each load on each server (default: 3, quick 1)', count)
     .option('--seconds <n>', 'approximate duration of each run (default: 3, quick 1)', positive)
-    .option('--steady-seconds <n>', "duration of each run of Kubernetes' traffic (default: 25, quick 2)", positive)
+    .option(
+      '--steady-seconds <n>',
+      "duration of each run of Kubernetes' traffic, and of an idle member (default: 25, quick 2)",
+      positive,
+    )
     .option(
       '--warm-up <n>',
       'seconds of load before a run, repeated until the rate is steady (default: 2, quick 1)',
@@ -118,7 +122,7 @@ function command(): Command {
     .option('--kills <n>', 'kills of the leader in fail-over (default: 20, quick 3)', count)
     .option(
       '--gigabytes <n>',
-      'values of replace-member and snapshots (default: 1) and ctl-get (0.2), and the scale of everyday; quick 0.02',
+      'values of replace-member and snapshots (default: 1) and ctl-get (0.2), and the scale of everyday and size-*; quick 0.02',
       positive,
     )
     .addOption(

@@ -14,6 +14,7 @@ import { replaceMember } from './loads/replace-member.js';
 import { restarts } from './loads/restarts.js';
 import { saturatingLoad } from './loads/saturating-load.js';
 import { snapshots } from './loads/snapshots.js';
+import { storeOfSize } from './loads/store-size.js';
 import { watch } from './loads/streams.js';
 import { acrossZones, trafficAcrossZones } from './loads/zones.js';
 import { get, getOne, list, page, put, putFew, putOne, type RequestLoad, serializableGet } from './requests.js';
@@ -63,6 +64,7 @@ export const loads: readonly Load[] = [
   emptyMember,
   largeStore,
   stalls,
+  ...[1, 10].map(storeOfSize),
 ];
 
 /** The load on the leader of three members. */

@@ -135,7 +135,8 @@ async function compareAll(loads: readonly Load[], options: Arguments, conditions
       MAX_SUITE_MINUTES * 60_000 - performance.now(),
     ).unref();
   }
-  const attempts = new Attempts(options.repeats ? Math.ceil(steps.length / STEPS_PER_REPEAT) : 0);
+  const mayRepeat = options.repeats && suite?.hasNoRepeats !== true;
+  const attempts = new Attempts(mayRepeat ? Math.ceil(steps.length / STEPS_PER_REPEAT) : 0);
   const onStep = progressLine(steps.length);
   const all: Compared[] = [];
   for (const load of loads) {

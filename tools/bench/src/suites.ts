@@ -10,6 +10,10 @@ export interface Suite {
   readonly page: string;
   /** Whether the README's table is of these loads. */
   readonly hasHeadline: boolean;
+  /** Replaces the page's line about the durations and sizes of all loads. */
+  readonly conditions?: string;
+  /** Whether a run that other processes have disturbed is only reported, because repeating it takes too long. */
+  readonly hasNoRepeats?: true;
   /** The loads in their order, each with about how long one run on one server takes on two cores, from start to end. */
   readonly seconds: Readonly<Record<string, number>>;
 }
@@ -17,7 +21,7 @@ export interface Suite {
 /** A suite is stopped then. What it has finished is kept. */
 export const MAX_SUITE_MINUTES = 75;
 
-export const SUITES: Readonly<Record<'main' | 'volumes' | 'large', Suite>> = {
+export const SUITES: Readonly<Record<'main' | 'volumes' | 'large' | 'sizes', Suite>> = {
   main: {
     title: 'Benchmarks',
     command: 'npm run bench -- --save',
@@ -39,7 +43,7 @@ export const SUITES: Readonly<Record<'main' | 'volumes' | 'large', Suite>> = {
       txn: 12,
       list: 12,
       watch: 12,
-      empty: 9,
+      empty: 30,
     },
   },
   volumes: {
@@ -61,6 +65,17 @@ export const SUITES: Readonly<Record<'main' | 'volumes' | 'large', Suite>> = {
     page: 'large.md',
     hasHeadline: false,
     seconds: { large: 55, stalls: 50 },
+  },
+  sizes: {
+    title: 'Ten gigabytes',
+    command: 'npm run bench -- --suite sizes --save',
+    page: 'sizes.md',
+    hasHeadline: false,
+    conditions:
+      "one member with a quota of 256 GiB, and each server's own tools; the page cache is not dropped between the " +
+      "steps; etcd's RSS includes the pages of its mapped database file, which the system can reclaim",
+    hasNoRepeats: true,
+    seconds: { 'size-1gb': 35, 'size-10gb': 330 },
   },
 };
 

@@ -79,7 +79,7 @@ function pageOf(report: Report, suite: Suite): string {
     '## Conditions',
     [
       `\`${suite.command}\`, on ${report.startedAt.slice(0, 10)}`,
-      ...facts(report),
+      ...facts(report, suite.conditions),
       ...warnings(report).map((text) => `**${text}**`),
     ]
       .map(listItem)
@@ -122,7 +122,7 @@ function sectionsOf({ compared, limits }: Report): readonly Section[] {
     .filter(({ tables }) => tables.length > 0);
 }
 
-function facts({ machine, shape, nodeOptions, compared }: Report): string[] {
+function facts({ machine, shape, nodeOptions, compared }: Report, conditions?: string): string[] {
   const measured = compared.map(summarize).filter(({ rows }) => rows.length > 0);
   const gigabytes = Math.round(machine.memoryBytes / 1e9);
   return [
@@ -132,11 +132,12 @@ function facts({ machine, shape, nodeOptions, compared }: Report): string[] {
       const loads = measured.filter(({ runs }) => runs === count).map(({ load }) => `\`${load.name}\``);
       return `${count} ${count === 1 ? 'run' : 'runs'} of ${loads.join(', ')}`;
     }),
-    `runs of about ${shape.seconds} s after a warm-up, ${shape.connections} connections with ${shape.streams} streams ` +
-      `(lists: 1); Kubernetes' traffic for ${shape.steadySeconds} s after ` +
-      `${shape.warmUpWrites.toLocaleString('en')} writes; ${shape.kills} kills; ` +
-      `${shape.keys.toLocaleString('en')} keys in a large store; ` +
-      `${shape.gigabytes ?? 1} GB of 4 KB values in snapshots and in a replaced member`,
+    conditions ??
+      `runs of about ${shape.seconds} s after a warm-up, ${shape.connections} connections with ${shape.streams} streams ` +
+        `(lists: 1); Kubernetes' traffic for ${shape.steadySeconds} s after ` +
+        `${shape.warmUpWrites.toLocaleString('en')} writes; ${shape.kills} kills; ` +
+        `${shape.keys.toLocaleString('en')} keys in a large store; ` +
+        `${shape.gigabytes ?? 1} GB of 4 KB values in snapshots and in a replaced member`,
     ...(nodeOptions === undefined ? [] : [`NODE_OPTIONS of Kontiki: ${nodeOptions}`]),
   ];
 }
