@@ -20,6 +20,15 @@ describe('LatestVersions', () => {
     expect([...latest.numbers()].sort()).toEqual([0, 1]);
   });
 
+  it('tells keys apart that differ in their length, or in one byte at any position', () => {
+    const latest = new LatestVersions();
+    const keys = Array.from({ length: 200 }, (_, length) =>
+      Array.from({ length: length + 1 }, (_, at) => new Uint8Array(length).fill(255, at, at + 1)),
+    ).flat();
+    for (const key of [...keys, ...keys]) latest.set(encodeKeyValue({ ...version, key }), 0);
+    expect([...latest.numbers()].length).toBe(keys.length);
+  });
+
   it('finds the newest version of each key, for every size of the table', () => {
     const key = fc.oneof(
       fc.nat({ max: 300 }).map((n) => `key/${n}`),

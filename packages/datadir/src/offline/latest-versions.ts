@@ -1,7 +1,7 @@
 /*
  * Finds the newest version of each key in bounded memory.
  *
- * A hash table holds 128 bits of the SHA-256 of each key instead of the key. If it is full, it drops the keys whose
+ * A hash table holds a hash of 128 bits for each key instead of the key. If it is full, it drops the keys whose
  * hash begins with 1 and continues with the others; the dropped ones need another pass over the history:
  *
  *   pass 1:  all keys -> full -> half of them -> full -> a quarter of them
@@ -11,12 +11,10 @@
 import { KeyValueTag } from '@kontiki/proto/tags';
 import { VarintReader } from '@kontiki/std';
 import { OfflineError } from '../errors.js';
-import { sha256Latin1 } from '../snapshot/sha256.js';
+import { hashKey, HASH_WORDS as WORDS } from './key-hash.js';
 
 const varint = new VarintReader();
 
-/** The number of words of 32 bits, for the hash of a key. */
-const WORDS = 4;
 /** Maximum size of the table: 42 MB. */
 const MAX_SLOTS = 1 << 21;
 const FIRST_SLOTS = 1 << 6;
@@ -32,7 +30,7 @@ interface Share {
 /**
  * Usage: call `set` for every version in order, read `numbers` at the end of the history, and repeat both while `next` returns true.
  *
- * The hash is a cryptographic one, because two keys with the same hash would count as one.
+ * Nobody must be able to choose keys with the same hash, because they would count as one.
  */
 export class LatestVersions {
   readonly #maxSlots: number;
@@ -66,8 +64,7 @@ export class LatestVersions {
       if (length < 0 || end > keyValue.length)
         throw new OfflineError('OFFLINE_CORRUPT', 'cannot unmarshal value: its key is cut short');
     }
-    const hash = sha256Latin1(keyValue.subarray(start, end));
-    for (let i = 0; i < 4 * WORDS; i++) this.#hash[i >> 2] = (this.#hash[i >> 2]! << 8) | hash.charCodeAt(i);
+    hashKey(keyValue, start, end, this.#hash);
     this.#set(this.#hash, 0, number);
   }
 

@@ -39,11 +39,11 @@ const MUTANTS: Readonly<Record<string, readonly Change[]>> = {
   'keys are told apart by a weak hash': [
     [
       'latest-versions.ts',
-      'sha256Latin1(keyValue.subarray(start, end))',
-      `sha256Latin1(Buffer.from(String(keyValue.subarray(start, end).reduce(([a, b], byte) => {
+      'hashKey(keyValue, start, end, this.#hash)',
+      `this.#hash.set(keyValue.subarray(start, end).reduce(([a, b], byte) => {
         const [high, low] = [Math.imul(a ^ byte, 0x9e3779b1), Math.imul(b ^ byte, 0x85ebca77)];
         return [high ^ (high >>> 15), low ^ (low >>> 13)];
-      }, [0x9747b28c, 0x5bd1e995]))))`,
+      }, [0x9747b28c, 0x5bd1e995]))`,
     ],
   ],
   'prune trusts the names of files': [['backup/prune.ts', 'await reader.verify(each)', 'void 0']],
