@@ -69,6 +69,15 @@ it.each([1, 2 ** 20, 5_000_001])('hashes %d bytes in a thread', async (length) =
   expect(Buffer.from(await sha256InThread(file, length, () => {}))).toEqual(sha256(whole.subarray(0, length)));
 });
 
+it.each(['removed', 'replaced'])('hashes the open file, although it was %s under its name', async (how) => {
+  writeFileSync(damaged, whole);
+  const file = await nodeFileSystem.open(damaged, 'read');
+  onTestFinished(() => file.close());
+  rmSync(damaged);
+  if (how === 'replaced') damage(100_000);
+  expect(Buffer.from(await sha256InThread(file, 5_000_001, () => {}))).toEqual(sha256(whole.subarray(0, 5_000_001)));
+});
+
 it('refuses a changed value, and restores nothing', async () => {
   await expect(receive(damage(100_000))).rejects.toThrow('expected sha256');
   await expect(snapshotStatus(damaged)).rejects.toThrow('expected sha256');
