@@ -20,7 +20,7 @@ import { appliedIn, MetaTable } from '../tables/meta.js';
 import { checkNotFoundedBeside } from './leftovers.js';
 import { completeSwitch, migrationPaths, removeCopies, switchDirectories } from './migration-switch.js';
 import type { EtcdDatabase } from './read-database.js';
-import { isRemovedMember, openForConversion, openLoneDatabase } from './read-directory.js';
+import { checkPages, isRemovedMember, openForConversion, openLoneDatabase } from './read-directory.js';
 import { correctMembers, type EtcdMembers, readMembers } from './read-members.js';
 import { hasReplacedDatabase, openReplacedDatabase } from './replaced-database.js';
 import { v2DataError } from './v2-data.js';
@@ -90,7 +90,7 @@ export async function migrateFromEtcd(dataDir: DataDirPaths, options: EtcdMigrat
         path: v2Path,
       });
     }
-    logger.info('checked the files of etcd; writing the converted ones', {
+    logger.info('opened the files of etcd; writing the converted ones', {
       'applied-index': appliedIn(database.tables).index,
       'database-size-bytes': database.reader.sizeBytes,
     });
@@ -198,7 +198,9 @@ async function convertDatabase(
 ): Promise<number> {
   const backend = await openBackend(path);
   try {
-    await loadSnapshotFile(database.reader, backend, (table, records) => origin?.add(table, records));
+    const loading = loadSnapshotFile(database.reader, backend, (table, records) => origin?.add(table, records));
+    // The check comes last, when it has little left to read. Its error replaces others, since it has the remedy.
+    await loading.finally(() => checkPages(database));
     const meta = new MetaTable(backend);
     await correctMembers(backend, membership);
     if (membership.members.length > 0) meta.saveConfState(membership.confState);

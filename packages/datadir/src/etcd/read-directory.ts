@@ -36,6 +36,29 @@ const encoder = new TextEncoder();
  */
 export async function openEtcdDirectory(
   fileSystem: FileSystem,
+  directories: { readonly wal: string; readonly snap: string },
+  applied?: AppliedEntries,
+): Promise<EtcdDirectory> {
+  const directory = await openWithUncheckedPages(fileSystem, directories, applied);
+  try {
+    await checkPages(directory.database);
+    return directory;
+  } catch (error) {
+    await directory.database.close();
+    throw error;
+  }
+}
+
+/**
+ * Checks every page of the database. The largest bucket that was read to its end is not read again.
+ * @throws DataDirError with the file and the remedy
+ */
+export function checkPages({ path, reader }: EtcdDatabase): Promise<void> {
+  return explained(unreadable(path), () => reader.check());
+}
+
+async function openWithUncheckedPages(
+  fileSystem: FileSystem,
   { wal, snap }: { readonly wal: string; readonly snap: string },
   applied?: AppliedEntries,
 ): Promise<EtcdDirectory> {
@@ -45,7 +68,6 @@ export async function openEtcdDirectory(
     checkVersion(database);
     checkHasTerm(database);
     const log = await fitTogether(fileSystem, written, database, wal);
-    await explained(unreadable(database.path), () => database.reader.check());
     const v2Path = findV2Data(await readMembersHistory(fileSystem, snap, written));
     return { log, database, v2Path, membership: await findMembers(fileSystem, snap, database, { written, log }) };
   } catch (error) {
@@ -54,14 +76,17 @@ export async function openEtcdDirectory(
   }
 }
 
-/** Like {@link openEtcdDirectory}, within bounded memory for applied entries. Only `kept` may be written. */
+/**
+ * Like {@link openEtcdDirectory}, within bounded memory for applied entries. Only `kept` may be written. The caller must
+ * call {@link checkPages} after it has read the database, and before its copy takes effect.
+ */
 export async function openForConversion(
   fileSystem: FileSystem,
   directories: { readonly wal: string; readonly snap: string },
 ): Promise<EtcdDirectory & { readonly kept: RecoveredRaftLog }> {
   // An unreadable database is reported after the log has been checked.
   const applied = new AppliedEntries(await appliedIndexOf(fileSystem, `${directories.snap}/db`).catch(() => 0));
-  const directory = await openEtcdDirectory(fileSystem, directories, applied);
+  const directory = await openWithUncheckedPages(fileSystem, directories, applied);
   return { ...directory, kept: applied.cut(directory.log, directory.membership.confState) };
 }
 

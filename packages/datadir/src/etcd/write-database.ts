@@ -1,7 +1,8 @@
-import { type Bucket, DatabaseWriter, fileSink, type RecordChunks, type WriterOptions } from '@kontiki/bbolt';
+import { type Bucket, DatabaseWriter, type RecordChunks, type WriterOptions } from '@kontiki/bbolt';
 import { compare, type FileSystem, fromLatin1, toLatin1 } from '@kontiki/std';
 import { EXPECTED_TABLES } from '../snapshot/snapshot-file.js';
 import { type DatabaseContent, SMALL_TABLES, type SmallTables } from './small-tables.js';
+import { SyncingSink } from './syncing-sink.js';
 
 export interface CopyOptions {
   /** What takes the place of the small tables. Read when their turn comes, after all keys. */
@@ -33,13 +34,15 @@ export async function writeDatabase(
   layout?: WriterOptions,
 ): Promise<{ readonly sizeBytes: number }> {
   const file = await fileSystem.open(path, 'create');
+  const sink = new SyncingSink(file);
   try {
-    const writer = new DatabaseWriter(fileSink(file), layout);
+    const writer = new DatabaseWriter(sink, layout);
     for await (const { name, records } of buckets) await writer.bucket(name, records);
     const written = await writer.finish();
-    await file.datasync();
+    await sink.sync();
     return written;
   } finally {
+    await sink.settled();
     await file.close();
   }
 }

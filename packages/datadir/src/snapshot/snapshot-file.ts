@@ -38,8 +38,8 @@ export const EXPECTED_TABLES: readonly string[] = [
   'members_removed',
   'meta',
 ];
-/** Loading waits while more changes than this are not written: the backend commits them in the background. */
-const MAX_PENDING_BYTES = 8 * 2 ** 20;
+/** Loading reads so many bytes while as many are written, and then waits for that write. */
+const LOAD_BATCH_BYTES = 4 * 2 ** 20;
 
 const encoder = new TextEncoder();
 
@@ -101,18 +101,32 @@ export async function loadSnapshotFile(
   backend: Backend,
   onRecords?: (table: string, records: Records) => void,
 ): Promise<void> {
+  let committing = Promise.resolve();
+  let batchBytes = 0;
   for (const bucket of await reader.buckets()) {
     const table = new TextDecoder().decode(bucket);
     // The backend copies versions, but may keep the rows of other tables.
     for await (const records of reader.records(bucket, { reuseMemory: table === HISTORY_TABLE })) {
       onRecords?.(table, records);
-      putAll(backend, table, records);
-      if (backend.pending.bytes > MAX_PENDING_BYTES) await backend.commit();
+      batchBytes += putAll(backend, table, records);
+      if (batchBytes < LOAD_BATCH_BYTES) continue;
+      await committing;
+      committing = backend.commit();
+      // Its error is thrown by the next wait, unless another one comes first.
+      committing.catch(() => {});
+      batchBytes = 0;
     }
   }
+  await committing;
   await backend.commit();
 }
 
-function putAll(backend: Backend, table: string, records: Records): void {
-  for (const [key, value] of records) putRow(backend, table, key, value);
+/** @returns the size of the records */
+function putAll(backend: Backend, table: string, records: Records): number {
+  let bytes = 0;
+  for (const [key, value] of records) {
+    putRow(backend, table, key, value);
+    bytes += key.length + value.length;
+  }
+  return bytes;
 }

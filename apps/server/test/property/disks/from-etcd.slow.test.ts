@@ -224,6 +224,12 @@ it('a full disk, or a corrupt file, ends the start and leaves everything as it w
     },
     'member/snap/db': (disk) =>
       disk.alter('/data/member/snap/db', (bytes) => bytes.fill(0xff, 2 * 4096, 2 * 4096 + 16)),
+    // The freelist is the last page. Copying the records does not read it.
+    'it says that it is page': (disk) =>
+      disk.alter('/data/member/snap/db', (bytes) => {
+        const at = bytes.length - (bytes.length % 4096) - 4096;
+        return bytes.fill(1, at, at + 2);
+      }),
     '0000000000000000-0000000000000000.wal': (disk) =>
       disk.alter('/data/member/wal/0000000000000000-0000000000000000.wal', (bytes) => bytes.fill(7, 300, 310)),
   };
