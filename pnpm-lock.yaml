@@ -861,6 +861,9 @@ importers:
       oxc-transform:
         specifier: 0.158.0
         version: 0.158.0
+      rolldown:
+        specifier: 1.2.19
+        version: 1.2.19
       tsup:
         specifier: 'catalog:'
         version: 8.5.1(jiti@2.7.0)(postcss@8.5.33)(tsx@4.20.6)(typescript@6.0.3)(yaml@2.9.1)

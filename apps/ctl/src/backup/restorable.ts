@@ -12,7 +12,9 @@ import { formatTime } from './format-time.js';
 import { hashUsers } from './hashes.js';
 
 /** The hash of users in a cluster that has never had a user, a role or authentication. No change leads back to it. */
-export const NO_USERS: string = hashUsers(false, 1, [], []);
+export function hashOfNoUsers(): string {
+  return hashUsers(false, 1, [], []);
+}
 
 /** A sound full snapshot, and the sound files that continue it without a gap. */
 export interface RecoveryWindow {
@@ -89,7 +91,8 @@ export function changesUsers({ from, to }: Segment): boolean {
 export function hidesUsers(segment: Segment): boolean {
   const { from, to } = segment;
   return (
-    to.revision - from.revision > 1 && (changesUsers(segment) || (!!to.mayFollowRestore && to.usersHash !== NO_USERS))
+    to.revision - from.revision > 1 &&
+    (changesUsers(segment) || (!!to.mayFollowRestore && to.usersHash !== hashOfNoUsers()))
   );
 }
 

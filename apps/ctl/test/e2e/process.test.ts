@@ -49,6 +49,15 @@ describe.runIf(process.platform === 'linux')('kontikictl', () => {
     await server?.dispose();
   });
 
+  it('loads no dependency, and nothing for TLS, compression or other programs, to get a key', async () => {
+    // A report of coverage names each script that has run.
+    const script = 'NODE_V8_COVERAGE=coverage "$CTL" get missing && cat coverage/*';
+    const urls = JSON.parse(await outputOf(script)).result.map(({ url }: { url: string }) => url);
+    expect(urls).toContain('node:net');
+    const unneeded = /node_modules|^node:(tls|crypto|zlib|child_process|dgram|readline|worker_threads)$/;
+    expect(urls.filter((url: string) => unneeded.test(url))).toEqual([]);
+  });
+
   it('keeps a lock through signals that etcdctl ignores, and releases it at one that comes twice', async () => {
     const { child, ended, output } = bash('exec nohup "$CTL" lock held');
     await expect.poll(output, SOON).toContain('held/');

@@ -68,7 +68,7 @@ function imports(source: Source, repository: Repository): Finding[] {
       if (other === folder || rules === undefined) continue;
       if (rules === 'free' && other.startsWith('packages/')) continue;
       if (test && other === 'tools/harness') continue;
-      if (rest === 'tsup.config.ts' && other === 'tools/build') continue;
+      if (['tsup.config.ts', 'build.mjs'].includes(rest) && other === 'tools/build') continue;
       // Tools may start a server and use other tools.
       if (rules === 'free' && folder.startsWith('tools/') && (other.startsWith('apps/') || other.startsWith('tools/')))
         continue;

@@ -3,6 +3,7 @@ import { isBuiltin } from 'node:module';
 import { join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build, type Metafile, type Plugin, transform } from 'esbuild';
+import { lazyBuiltinsInEsbuild } from '../lazy-builtins.mjs';
 import { root } from '../workspace.mjs';
 import { FILE_LOADS, OMITTED_PACKAGES, UNUSED_LOADS } from './file-loads.js';
 import type { Program } from './programs.js';
@@ -15,6 +16,7 @@ export interface Bundle {
   readonly files: readonly string[];
   /** The modules that the script contains. */
   readonly modules: readonly string[];
+  readonly typicalCommand: Program['typicalCommand'];
 }
 
 /** Code that needs the location of its module, or that starts Node, which in an executable is the program itself. */
@@ -23,7 +25,7 @@ const NEEDS_FILES =
 const REMEDY = 'Say how to handle it in tools/build/src/executable/file-loads.ts';
 
 /** @throws Error if the program loads something that an executable would not have */
-export async function bundle({ entry, constants }: Pick<Program, 'entry' | 'constants'>): Promise<Bundle> {
+export async function bundle({ entry, constants, typicalCommand }: Omit<Program, 'name' | 'aliases'>): Promise<Bundle> {
   const { outputFiles, metafile } = await build({
     absWorkingDir: root,
     entryPoints: [entry],
@@ -51,13 +53,13 @@ export async function bundle({ entry, constants }: Pick<Program, 'entry' | 'cons
       'unsupported-require-call': 'error',
       'indirect-require': 'error',
     },
-    plugins: [withoutFileLoads(resolve(root, entry))],
+    plugins: [withoutFileLoads(resolve(root, entry)), ...(typicalCommand ? [lazyBuiltinsInEsbuild] : [])],
   });
   checkImports(metafile);
   const { inputs } = Object.values(metafile.outputs)[0]!;
   const modules = Object.keys(inputs).filter((path) => inputs[path]!.bytesInOutput > 0);
   const files = modules.flatMap((path) => FILE_LOADS[path]?.embeds ?? []).flatMap(filesAt);
-  return { script: toAscii(outputFiles[0]!.text), files, modules };
+  return { script: toAscii(outputFiles[0]!.text), files, modules, typicalCommand };
 }
 
 function withoutFileLoads(entry: string): Plugin {

@@ -18,7 +18,10 @@ export interface ExecutableOptions {
 }
 
 /** Writes a copy of Node that runs the bundle: a single executable application. */
-export function writeExecutable({ script, files }: Bundle, { node, output }: ExecutableOptions): void {
+export function writeExecutable(
+  { script, files, typicalCommand = [] }: Bundle,
+  { node, output }: ExecutableOptions,
+): void {
   const folder = mkdtempSync(`${output}-`);
   const executable = join(folder, 'executable');
   // Without NODE_OPTIONS, because the code cache is valid only for the V8 flags that it is made with.
@@ -34,7 +37,7 @@ export function writeExecutable({ script, files }: Bundle, { node, output }: Exe
     writeFileSync(join(folder, 'files.json'), JSON.stringify(files));
     writeFileSync(join(folder, 'program.js'), script);
     copyFileSync(new URL('runtime/start.cjs', import.meta.url), join(folder, config.main));
-    run(node, fileURLToPath(new URL('write-code-cache.cjs', import.meta.url)));
+    run(node, fileURLToPath(new URL('write-code-cache.cjs', import.meta.url)), ...typicalCommand);
     run(node, '--experimental-sea-config', 'config.json');
     copyFileSync(node, executable);
     chmodSync(executable, 0o755);

@@ -1,7 +1,7 @@
 import type { Catalog } from '../catalog.js';
 import { lastPollOf } from '../format/index-record.js';
 import { formatTime } from '../format-time.js';
-import { NO_USERS } from '../restorable.js';
+import { hashOfNoUsers } from '../restorable.js';
 
 const EFFECT =
   'deleted users and their certificates, old passwords and revoked permissions work again, and newer users are missing. ' +
@@ -21,6 +21,6 @@ export function accessWarningOf({ records }: Catalog, usersHash: string): string
   if (last.usersHash !== usersHash) {
     return `users, roles or authentication have changed since this point. The restore takes that back: ${EFFECT}`;
   }
-  if (usersHash === NO_USERS) return undefined;
+  if (usersHash === hashOfNoUsers()) return undefined;
   return `the backup ends at ${formatTime(last.timeMs)}. If access was changed after that, ${EFFECT}`;
 }
