@@ -54,3 +54,14 @@ it('clients that have stopped reading do not lengthen the rounds, unlike a queue
   }
   expect(counts[0]).toBeGreaterThan(4 * counts[1]!);
 });
+
+it('sends faster than a small queue would allow, but only while clients keep up and memory is free', async () => {
+  const sentIn = async (free: number, queued: number) => {
+    const { clock, sent } = setUp({ free, queued }, 10_000);
+    await clock.advance(200);
+    return sent.length;
+  };
+  const limited = await sentIn(320 * MIB, 0);
+  expect(await sentIn(2000 * MIB, 0)).toBeGreaterThan(2 * limited);
+  expect(await sentIn(2000 * MIB, 32 * MIB)).toBeLessThanOrEqual(limited);
+});

@@ -3,6 +3,8 @@ import type { Clock } from '@kontiki/std';
 
 /** The memory is measured so often. */
 const ROUND_MS = 10;
+/** A round is at least so long if clients keep up and much memory is free. */
+const SHORT_ROUND_MS = 2;
 /** A round may fill this part of the room. JSON takes several times the bytes of an event until it is collected. */
 const SHARE_OF_ROOM = 1 / 32;
 const MIN_ROUND_BYTES = 128 * 1024;
@@ -74,7 +76,11 @@ export class EventPacer implements EventPacing {
     const queued = queuedBytes();
     const isCrowded = queued > maxQueuedBytes / 2 && queued > this.#queuedBytes;
     this.#queuedBytes = queued;
-    this.#leftBytes += Math.max(MIN_ROUND_BYTES, SHARE_OF_ROOM * Math.min(freeBytes(), maxQueuedBytes - queued));
-    this.#roundEndMs = clock.monotonic() + ROUND_MS + pauseMs() + (isCrowded ? CROWDED_MS : 0);
+    const ofMemory = Math.max(MIN_ROUND_BYTES, SHARE_OF_ROOM * freeBytes());
+    const bytes = Math.min(ofMemory, Math.max(MIN_ROUND_BYTES, SHARE_OF_ROOM * (maxQueuedBytes - queued)));
+    this.#leftBytes += bytes;
+    // The queue limits the size of a round. While it does not fill, only the free memory limits the rate.
+    const roundMs = queued > bytes ? ROUND_MS : Math.max(SHORT_ROUND_MS, (ROUND_MS * bytes) / ofMemory);
+    this.#roundEndMs = clock.monotonic() + roundMs + pauseMs() + (isCrowded ? CROWDED_MS : 0);
   }
 }
