@@ -21,6 +21,7 @@ import { loadTables } from './load-tables.js';
 import { watchLiveFiles } from './lost-files.js';
 import { openMemberStorage } from './open-storage.js';
 import { checkNotRefused, recordRefusal } from './refusal.js';
+import { withSharedTicks } from './shared-ticks.js';
 import { startAutopilot } from './start-autopilot.js';
 import type { StartContext } from './start-context.js';
 import { startLeaderTasks } from './start-leader-tasks.js';
@@ -76,6 +77,7 @@ export async function openLocalMember(options: ServerOptions, dependencies: Memb
     options,
     dependencies,
     trouble,
+    sharedClock: withSharedTicks(dependencies.clock),
     onStop: (step) => stopSteps.push(step),
     fail: (error) => {
       const corruption = corruptionIn(error);
@@ -138,7 +140,7 @@ export async function openLocalMember(options: ServerOptions, dependencies: Memb
     const autopilot = startAutopilot(context, { ...parts, proposer, driver, restoredIds, isSound });
     const member: MemberParts = { ...parts, autopilot, emergencyCompaction: startEmergencyCompaction(context, parts) };
     const checks = startLeaderTasks(context, member, leadership);
-    const watching = dependencies.diskWatchdog?.start(dependencies.clock, trouble);
+    const watching = dependencies.diskWatchdog?.start(context.sharedClock, trouble);
     context.onStop(async () => watching?.cancel());
     watchLiveFiles(context, raft, member);
     const recoveredCommit = storage.log.hardState?.commit ?? 0;
@@ -183,13 +185,13 @@ function startEmergencyCompaction(
   return compaction;
 }
 
-function guardMemory({ options, dependencies, trouble, onStop }: StartContext): MemoryGuard | undefined {
-  const { processMemory: memory, clock, metrics, logger } = dependencies;
+function guardMemory({ options, dependencies, trouble, sharedClock, onStop }: StartContext): MemoryGuard | undefined {
+  const { processMemory: memory, metrics, logger } = dependencies;
   const { memoryBudgetBytes: budgetBytes, maxRequestBytes } = options.limits;
   if (budgetBytes === undefined || memory === undefined) return undefined;
   const { dataDirectory, walDirectory = dataDirectory } = options.member;
   const guard = new MemoryGuard({
-    ...{ budgetBytes, maxRequestBytes, memory, trouble, clock },
+    ...{ budgetBytes, maxRequestBytes, memory, trouble, clock: sharedClock },
     logger: logger('node/trouble'),
     charges: memory.chargeMeter([dataDirectory, walDirectory], budgetBytes),
     onRefused: () => metrics.memoryRefusals.add(),

@@ -11,7 +11,7 @@ const CHECK_MS = 1000;
 
 /** Makes a loss of the member's files the trouble `files_lost`, which lasts until the member stops. */
 export function watchLiveFiles(
-  { options, dependencies: { liveFiles, clock }, trouble, onStop, fail }: StartContext,
+  { options, dependencies: { liveFiles }, sharedClock, trouble, onStop, fail }: StartContext,
   { driver, transport, leadership }: StartedRaft,
   { consensus }: Parts<'consensus'>,
 ): void {
@@ -30,7 +30,7 @@ export function watchLiveFiles(
     if (!consensus.isOnlyVoter) leaveRaft(driver.status(), transport, leadership);
   });
   let isChecking = false;
-  const timer = clock.every(CHECK_MS, async () => {
+  const timer = sharedClock.every(CHECK_MS, async () => {
     if (isChecking) return;
     isChecking = true;
     await liveFiles.check();

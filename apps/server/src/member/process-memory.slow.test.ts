@@ -1,6 +1,7 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { expect, it } from 'vitest';
+import { processMemory } from './process-memory.js';
 
 const COLLECTIONS = 5;
 
@@ -33,4 +34,10 @@ it('garbage is collected again and again on request, also while the memory is be
   expect(collections).toBeGreaterThanOrEqual(COLLECTIONS);
   // The buffers that cause them are never counted, and never subtracted twice.
   expect(Math.abs(last - lowest)).toBeLessThan(60 * 2 ** 20);
+});
+
+it('sees memory that was taken since the last measurement', () => {
+  const beforeBytes = processMemory.ownBytes();
+  const written = Buffer.alloc(256 * 2 ** 20, 1);
+  expect(processMemory.ownBytes() - beforeBytes).toBeGreaterThan(written.length / 2);
 });

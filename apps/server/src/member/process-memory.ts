@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { openSync, readFileSync, readSync } from 'node:fs';
 import { freemem, totalmem } from 'node:os';
 import { MessageChannel, type MessagePort } from 'node:worker_threads';
 import { containerLimitBytes, kernelMemoryMeter } from '../memory/container-limit.js';
@@ -33,6 +33,21 @@ function readIfPossible(path: string): string | undefined {
   }
 }
 
+/** Stays open, because it is read ten times a second, and opening it costs as much as reading it. */
+let statusFile: { readonly descriptor: number; readonly buffer: Buffer } | undefined;
+
+/** The beginning of /proc/self/status, which Linux writes anew for each read at position 0; empty if there is none. */
+function readStatus(): string {
+  if (process.platform !== 'linux') return '';
+  try {
+    statusFile ??= { descriptor: openSync('/proc/self/status', 'r'), buffer: Buffer.alloc(16 * 1024) };
+    const { descriptor, buffer } = statusFile;
+    return buffer.toString('latin1', 0, readSync(descriptor, buffer, 0, buffer.length, 0));
+  } catch {
+    return '';
+  }
+}
+
 /** The hard limit of the container, or else the memory of the machine. */
 export function availableMemoryBytes(): number {
   return Math.min(containerLimitBytes(readIfPossible), totalmem());
@@ -50,8 +65,7 @@ export function reportedHotCacheBytes(): number {
 
 export const processMemory: ProcessMemory = {
   ownBytes() {
-    const status = process.platform === 'linux' ? readIfPossible('/proc/self/status') : undefined;
-    const kibibytes = /^RssAnon:\s*(\d+)/m.exec(status ?? '')?.[1];
+    const kibibytes = /^RssAnon:\s*(\d+) kB/m.exec(readStatus())?.[1];
     return kibibytes === undefined ? process.memoryUsage.rss() : 1024 * Number(kibibytes);
   },
   allocatedBytes() {

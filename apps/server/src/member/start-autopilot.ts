@@ -13,8 +13,11 @@ function patienceOf(electionMs: number): Patience {
   return { steadyMs, maxSteadyMs: Math.max(steadyMs, 30 * 60_000), afterMoveMs: 10 * 60_000 };
 }
 
-export function startAutopilot({ options, dependencies, onStop }: StartContext, parts: Parts): Autopilot {
-  const { clock, fileSystem, waitingFiles } = dependencies;
+export function startAutopilot(
+  { options, dependencies, sharedClock: clock, onStop }: StartContext,
+  parts: Parts,
+): Autopilot {
+  const { fileSystem, waitingFiles } = dependencies;
   const { consensus, alarms, database, quota, trouble } = parts;
   const { electionMs, heartbeatMs, dataDirectory, walDirectory = dataDirectory } = options.member;
   const { recoversFromNoSpace = false, promoteLearnersAfterMs = 0, promotesAllLearners = false } = options.clustering;
@@ -31,7 +34,7 @@ export function startAutopilot({ options, dependencies, onStop }: StartContext, 
   waitingFiles?.onFull(() => void disk.check());
   onStop(async () => measuring.cancel());
   const readsWaitForDisks = options.featureGates.get('FollowerCommit') === true;
-  const autopilot = new Autopilot({ ...dependencies, ...parts, disk, settings, readsWaitForDisks }, heartbeatMs);
+  const autopilot = new Autopilot({ ...dependencies, ...parts, clock, disk, settings, readsWaitForDisks }, heartbeatMs);
   onStop(async () => autopilot.stop());
   return autopilot;
 }

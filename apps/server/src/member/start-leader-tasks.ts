@@ -54,7 +54,7 @@ export function startLeaderTasks(context: StartContext, member: MemberParts, lea
       new HeartbeatMonitor({
         everyMs: options.member.heartbeatMs,
         late: metrics.lateHeartbeats,
-        clock,
+        clock: context.sharedClock,
         logger: logger('node/heartbeats'),
       }),
     ],

@@ -178,7 +178,7 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
     waitTicks: Math.ceil(options.limits.requestTimeoutMs / heartbeatMs),
     retryLostProposals: parts.mayRetry,
     readRetryTicks: Math.max(1, Math.ceil(READ_RETRY_MS / heartbeatMs)),
-    clock,
+    clock: context.sharedClock,
     ...(dependencies.scheduler && { scheduler: dependencies.scheduler }),
     random,
     logger: logger('raft'),
