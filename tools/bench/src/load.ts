@@ -19,6 +19,8 @@ export interface Load {
   readonly canTakeTurns?: boolean;
   /** The maximum number of runs, if each takes long. */
   readonly runsMax?: number;
+  /** A sentence above the table of its own figures. */
+  conditions?(shape: LoadSettings): string;
   /** What it needs and this machine does not have; then it is skipped. */
   lacks?(shape: LoadSettings): string | undefined;
   /** Prepares the measurement: data, connections, watchers, a warm-up. */

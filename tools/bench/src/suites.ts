@@ -10,7 +10,7 @@ export interface Suite {
   readonly page: string;
   /** Whether the README's table is of these loads. */
   readonly hasHeadline: boolean;
-  /** Replaces the page's line about the durations and sizes of all loads. */
+  /** A line for the page's list of conditions, about all loads. */
   readonly conditions?: string;
   /** Whether a run that other processes have disturbed is only reported, because repeating it takes too long. */
   readonly hasNoRepeats?: true;

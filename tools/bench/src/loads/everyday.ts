@@ -4,6 +4,36 @@ import type { Load } from '../load.js';
 import { geometricMean } from '../spread.js';
 
 const WORKLOADS = ClientProgram.workloads();
+const TITLES: Readonly<Record<string, string>> = {
+  'put-objects': 'write objects',
+  'list-pages-of-500': 'list them in pages of 500',
+  'list-pages-of-10000': 'in pages of 10,000',
+  'list-at-once': 'in one response',
+  'list-by-4-clients': 'by 4 clients at once',
+  'keys-only': 'list only their keys',
+  'newest-key': 'find the newest object',
+  'random-gets': 'get random objects',
+  'watch-history': 'watch the whole history',
+  'json-list': 'list through JSON',
+  'json-puts': 'put through JSON',
+  hashkv: 'hash the history',
+  'delete-with-prev': 'delete and return all objects',
+  'put-1mb': 'put values of 1 MiB',
+  'get-1mb': 'get them',
+  'put-to-20-watchers': 'send large values to 20 watchers',
+  'txns-of-100-puts': 'write small values in transactions',
+  'list-small': 'list them',
+  'delete-small': 'delete them',
+  compact: 'compact the history',
+  'puts-of-100-clients': 'put from 100 clients',
+  'puts-one-by-one': 'put one by one',
+  'lease-register': 'grant leases',
+  'lease-renew': 'renew them',
+  'lease-revoke': 'revoke them',
+  'lock-by-20-clients': 'lock from 20 clients',
+  'connect-and-get': 'connect for one get',
+  logins: 'log in',
+};
 
 /** The workloads of the sweep, for the published page. */
 export const everyday: Load = {
@@ -12,7 +42,7 @@ export const everyday: Load = {
   lacks: () => (ClientProgram.hasCompiler() ? undefined : 'Go'),
   figures: [
     { name: 'meanMs', title: 'geometric mean', unit: 'ms', better: 'less' },
-    ...WORKLOADS.map((name): Figure => ({ name, title: name, unit: 'ms', better: 'less' })),
+    ...WORKLOADS.map((name): Figure => ({ name, title: TITLES[name] ?? name, unit: 'ms', better: 'less' })),
     { name: 'meanWaitMs', title: 'wait of a quiet client, geometric mean', unit: 'ms', better: 'less' },
     { name: 'longestWaitMs', title: 'its longest wait', unit: 'ms', better: 'less' },
     { name: 'memberPeakMegabytes', title: 'peak RSS', unit: 'MB', better: 'less' },

@@ -14,6 +14,7 @@ const GIVE_UP_MS = 30_000;
 export const failOver: Load = {
   name: 'fail-over',
   title: 'writes after a kill of the leader',
+  conditions: ({ kills }) => `The leader of three members is killed ${kills} times.`,
   setup: { members: 3 },
   // So that median and longest are those of all kills.
   runsMax: 1,

@@ -23,6 +23,7 @@ const BEFORE_CRASH_MS = 5_000;
 export const largeStore: Load = {
   name: 'large',
   title: 'a store of many keys',
+  conditions: ({ keys }) => `One member has ${keys.toLocaleString('en')} keys.`,
   setup: { flags: ['--quota-backend-bytes=8589934592'] },
 
   figures: [

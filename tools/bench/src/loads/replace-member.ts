@@ -19,6 +19,7 @@ const CALM_FACTOR = 3;
 export const replaceMember: Load = {
   name: 'replace-member',
   title: `${PUTS_PER_SECOND.toLocaleString('en')} puts/s while one of 3 members is replaced, 1 ms volumes`,
+  conditions: ({ gigabytes = GIGABYTES }) => `Each member has ${gigabytes} GB of 4 KB values.`,
   setup: { members: 3, volume: VOLUME, flags: [LARGE_QUOTA] },
   lacks: ({ gigabytes = GIGABYTES }) =>
     freemem() >= MEMORY_FACTOR * gigabytes * 1e9

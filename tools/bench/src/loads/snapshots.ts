@@ -18,6 +18,7 @@ const SHA256_PROGRAM = `
 export const snapshots: Load = {
   name: 'snapshots',
   title: 'snapshots, by kontikictl or by etcdctl and etcdutl',
+  conditions: ({ gigabytes = GIGABYTES }) => `One member has ${gigabytes} GB of 4 KB values.`,
   setup: { flags: [LARGE_QUOTA] },
   lacks: ({ gigabytes = GIGABYTES }) => lackForSnapshots(COPIES * gigabytes),
   figures: [

@@ -35,6 +35,7 @@ export function stallLoad(options: StallOptions): Load {
   return {
     name,
     title: `${PUTS_PER_SECOND.toLocaleString('en')} puts/s ${title}`,
+    conditions: ({ keys }) => `One member has ${keys.toLocaleString('en')} keys.`,
     figures: phases.flatMap(figuresOf),
     async prepare(stage) {
       await fill(stage);

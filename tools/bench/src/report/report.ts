@@ -24,8 +24,6 @@ export interface Report {
 
 interface Section {
   readonly title: string;
-  /** For the page. */
-  readonly text?: string;
   readonly tables: readonly Table[];
 }
 
@@ -42,7 +40,9 @@ trips, measured without a server. Bytes and requests are those of one member's d
 export function reportText(report: Report): string {
   return [
     ...facts(report),
-    ...sectionsOf(report).flatMap(({ tables }) => tables.flatMap((table) => ['', plain(table)])),
+    ...sectionsOf(report).flatMap(({ tables }) =>
+      tables.flatMap((table) => ['', ...conditionsOf(table), plain(table)]),
+    ),
     '',
     ...warnings(report).map((warning) => `Note: ${warning}`),
   ].join('\n');
@@ -73,9 +73,10 @@ function pageOf(report: Report, suite: Suite): string {
           `Other pages: ${links},\n[the server](server.md) in other situations, and [the packages](packages.md).`,
         ]
       : [`The [main page](${SUITES.main.page}) explains the tables, and has the limits of the machine.`]),
-    ...sectionsOf(isMain ? report : { ...report, limits: [] }).flatMap(({ title, text, tables }) =>
-      [`## ${title}`, text ?? [], tables.map(markdown)].flat(),
-    ),
+    ...sectionsOf(isMain ? report : { ...report, limits: [] }).flatMap(({ title, tables }) => [
+      `## ${title}`,
+      ...tables.flatMap((table) => [...conditionsOf(table), markdown(table)]),
+    ]),
     '## Conditions',
     [
       `\`${suite.command}\`, on ${report.startedAt.slice(0, 10)}`,
@@ -88,13 +89,20 @@ function pageOf(report: Report, suite: Suite): string {
   return `${blocks.join('\n\n')}\n`;
 }
 
+/** In lines of at most 120 columns. */
+function conditionsOf({ conditions }: Table): string[] {
+  if (conditions === undefined) return [];
+  const line = conditions.replaceAll('\n', ' ');
+  return [line.replace(/(.{1,120})(?: |$)/g, '$1\n').trimEnd()];
+}
+
 /** An item of a Markdown list, in lines of at most 120 columns. */
 function listItem(text: string): string {
   return `- ${text.replace(/(.{1,118})(?: |$)/g, '$1\n  ').trimEnd()}`;
 }
 
 /** Without empty tables and sections. */
-function sectionsOf({ compared, limits }: Report): readonly Section[] {
+function sectionsOf({ compared, limits, shape }: Report): readonly Section[] {
   const summaries = compared.map(summarize).filter(({ rows }) => rows.length > 0);
   const working = summaries.filter(({ rows }) => rows[0]!.figures['perSecond'] !== undefined);
   const onVolumes = working.filter(({ load }) => load.setup?.volume !== undefined);
@@ -104,17 +112,38 @@ function sectionsOf({ compared, limits }: Report): readonly Section[] {
     const figures = names.flatMap((name) => known.find((each) => each.name === name) ?? []);
     return workTable(onVolumes, figures, ['p50Ms', 'p99Ms']);
   };
+  const { steadySeconds, warmUpWrites, seconds, connections, streams } = shape;
+  const writes = warmUpWrites.toLocaleString('en');
+  const kubernetes = `Kubernetes' traffic is measured for ${steadySeconds} s, after a warm-up of ${writes} writes.`;
+  const saturating =
+    `Requests at the highest rate are measured for about ${seconds} s after a warm-up, on ${connections} connections ` +
+    `with ${streams} requests in flight on each, or one list.`;
   const sections: readonly Section[] = [
     {
       title: 'Network volumes',
-      text: VOLUMES,
       tables: [
-        volumeTable(['perSecond', 'limitMs', 'p50Ms', 'p99Ms', 'eventP99Ms']),
+        {
+          ...volumeTable(['perSecond', 'limitMs', 'p50Ms', 'p99Ms', 'eventP99Ms']),
+          conditions: `${VOLUMES} ${kubernetes}`,
+        },
         volumeTable(['deviceKilobytes', 'deviceRequests', 'memberCpuSeconds', 'memberPeakMegabytes']),
       ],
     },
-    { title: 'Waits and resources', tables: summaries.filter(isLocal).map(ownTable) },
-    { title: 'Requests on a local disk', tables: [workTable(working.filter(isLocal), workFigures, ['perSecond'])] },
+    {
+      title: 'Waits and resources',
+      tables: summaries
+        .filter(isLocal)
+        .map((each) => ({ ...ownTable(each), conditions: each.load.conditions?.(shape) })),
+    },
+    {
+      title: 'Requests on a local disk',
+      tables: [
+        {
+          ...workTable(working.filter(isLocal), workFigures, ['perSecond']),
+          conditions: `${saturating} ${kubernetes}`,
+        },
+      ],
+    },
     { title: 'Limits of the machine', tables: [limitsTable(limits)] },
   ];
   return sections
@@ -122,7 +151,7 @@ function sectionsOf({ compared, limits }: Report): readonly Section[] {
     .filter(({ tables }) => tables.length > 0);
 }
 
-function facts({ machine, shape, nodeOptions, compared }: Report, conditions?: string): string[] {
+function facts({ machine, nodeOptions, compared }: Report, conditions?: string): string[] {
   const measured = compared.map(summarize).filter(({ rows }) => rows.length > 0);
   const gigabytes = Math.round(machine.memoryBytes / 1e9);
   return [
@@ -132,12 +161,7 @@ function facts({ machine, shape, nodeOptions, compared }: Report, conditions?: s
       const loads = measured.filter(({ runs }) => runs === count).map(({ load }) => `\`${load.name}\``);
       return `${count} ${count === 1 ? 'run' : 'runs'} of ${loads.join(', ')}`;
     }),
-    conditions ??
-      `runs of about ${shape.seconds} s after a warm-up, ${shape.connections} connections with ${shape.streams} streams ` +
-        `(lists: 1); Kubernetes' traffic for ${shape.steadySeconds} s after ` +
-        `${shape.warmUpWrites.toLocaleString('en')} writes; ${shape.kills} kills; ` +
-        `${shape.keys.toLocaleString('en')} keys in a large store; ` +
-        `${shape.gigabytes ?? 1} GB of 4 KB values in snapshots and in a replaced member`,
+    ...(conditions === undefined ? [] : [conditions]),
     ...(nodeOptions === undefined ? [] : [`NODE_OPTIONS of Kontiki: ${nodeOptions}`]),
   ];
 }

@@ -7,6 +7,8 @@ import { REFERENCE, type Row, type Spreads, type Summary } from './summary.js';
 export interface Table {
   readonly rows: readonly (readonly string[])[];
   readonly left: number;
+  /** Sentences that say how it was measured. */
+  readonly conditions?: string | undefined;
 }
 
 /** A row per load and server, and one with the ratios. Medians. @param withRange  names of figures */
