@@ -28,3 +28,8 @@ it('a link to a file that the manual lacks says where that file is', () => {
     '`values.yaml` (`deploy/helm/kontiki/values.yaml` in the repository)',
   );
 });
+
+it('the guides lack the hidden commands with which tests damage a cluster', () => {
+  expect(files.get('docs/guides/lose-the-quorum.md')).toContain('## Recover from a surviving member');
+  expect([...files].filter(([, text]) => /^<!-- trial/m.test(text)).map(([path]) => path)).toEqual([]);
+});

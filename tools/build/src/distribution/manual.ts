@@ -6,6 +6,8 @@ const PAGE_OR_PICTURE = /\.(md|png|svg)$/;
 /** A block or span of code, which has no links, or a relative link with its label and its path. */
 const CODE_OR_LINK =
   /^ *```[\s\S]*?^ *```|`[^`]*`|\[((?:`[^`]*`|[^[\]`])*)\]\((?![a-z]+:|#)([^)#\s]+)(?:#[^)\s]*)?\)/gm;
+/** Commands that prepare the test of a guide. Some destroy data, and `less` would show them. */
+const TRIAL = /^<!-- trial:[\s\S]*?-->\n+/gm;
 
 /**
  * The pages that the programs' messages refer to, the pages that those link to, and the monitoring files that the guides
@@ -27,7 +29,8 @@ export function manualFiles(): readonly (readonly [path: string, content: Uint8A
       files.push([path, content]);
       continue;
     }
-    const page = content.toString().replace(CODE_OR_LINK, (text, label?: string, target?: string) => {
+    const visible = content.toString().replace(TRIAL, '');
+    const page = visible.replace(CODE_OR_LINK, (text, label?: string, target?: string) => {
       if (target === undefined) return text;
       const linked = posix.join(posix.dirname(path), decodeURI(target)).replace(/\/$/, '');
       const file = PAGE_OR_PICTURE.test(linked) ? linked : `${linked}/README.md`;
