@@ -38,6 +38,10 @@ const REMEDIES: readonly (readonly [readonly ErrorKind[] | RegExp, string])[] = 
   [['NotSupportedForLearner'], 'name a voting member in --endpoints, or read with --consistency=s'],
   [['LearnerNotReady'], 'the learner is still catching up: try again later'],
   [['Corrupt'], '"%s alarm list" names the member; replace its data with "%s member rebuild"'],
+  [
+    /^(?:snapshot missing hash|expected sha256 |the file has \d+ bytes, its database)/,
+    'the snapshot is incomplete or damaged: copy or save it again, or use an older one',
+  ],
   [['RequestTooManyRequests'], 'the cluster is overloaded: try again later'],
   [
     ['TimeoutDueToConnectionLost'],
