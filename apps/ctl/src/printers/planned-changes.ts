@@ -20,8 +20,13 @@ export async function printChanges(changes: readonly Change[], { stdout }: Host,
     const lines =
       change.value === undefined ? '' : markedLines(change.kind === 'equal' ? '=' : '+', textOf(change.value));
     const { lease = '', leaseBefore = '' } = change;
-    const leaseLine = lease === leaseBefore ? '' : `  lease: ${leaseBefore || 'none'} -> ${lease || 'none'}\n`;
+    const leaseLine = lease === leaseBefore ? '' : `  lease: ${leaseLabel(leaseBefore)} -> ${leaseLabel(lease)}\n`;
     stdout.write(`${sign} ${forCell(textOf(change.key))}\n${oldLines(change)}${lines}${leaseLine}`);
     if (i % 1000 === 0) await stdout.flushed();
   }
+}
+
+/** An id has the leading zeros that `lease grant` and `lease list` print. */
+function leaseLabel(hex: string): string {
+  return hex === '' ? 'none' : hex.padStart(16, '0');
 }

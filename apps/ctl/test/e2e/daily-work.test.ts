@@ -350,7 +350,9 @@ describe('history and kv restore', () => {
   });
 
   it('show the lease that a key loses, and let the key outlive it', async () => {
-    const lease = (await ctl('lease grant 500')).stdout.split(' ')[1]!;
+    await fetch(`${server.clientUrl}/v3/lease/grant`, { method: 'POST', body: '{"ID":"171","TTL":"500"}' });
+    const lease = '00000000000000ab';
+    expect((await ctl('lease list')).stdout).toContain(`\n${lease}\n`);
     await ctl('put cfg/db precious');
     const restore = `kv restore cfg/db --apply --rev ${await revisionOf('history cfg/db')}`;
     await ctl(`put cfg/db precious --lease ${lease}`);
