@@ -2,6 +2,7 @@ import { rpc } from '@kontiki/proto';
 import { fromLatin1 } from '@kontiki/std';
 import { systemClock } from '@kontiki/std/node';
 import { CompactedError, changesIn, type KeyChange, rangeOf, readHistory, type Selected } from '@kontiki/transfer';
+import { CallError } from './call-error.js';
 import { changeOf, replayOf } from './replay.js';
 import type { CallOptions, Session } from './session.js';
 
@@ -47,4 +48,29 @@ export function oldestRevision(session: Session, target: Selected, compacted: nu
       () => undefined,
       (error: unknown) => (error instanceof CompactedError ? error.oldest : undefined),
     );
+}
+
+/** Whether a revision is the last that changed the keys. `false` if the revision before it cannot be read. */
+export async function isLastChange(
+  session: Session,
+  target: Selected,
+  revision: number,
+  limits: CallOptions,
+): Promise<boolean> {
+  if (revision <= 1) return false;
+  const range = rangeOf(target);
+  const request = { key: fromLatin1(range.from || '\0'), countOnly: true };
+  let last = 0;
+  try {
+    const { header } = await session.call(rpc.KVDefinition.methods.range, request, limits);
+    const span = { first: revision - 1, last: header!.revision };
+    for await (const change of changesIn(replayOf(session, systemClock), range, span)) {
+      last = change.revision;
+      if (last > revision) break;
+    }
+  } catch (error) {
+    if (error instanceof CompactedError || error instanceof CallError) return false;
+    throw error;
+  }
+  return last === revision;
 }

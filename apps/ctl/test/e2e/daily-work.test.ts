@@ -328,6 +328,23 @@ describe('history and kv restore', () => {
     ).toHaveLength(1500);
   });
 
+  it('advise an earlier revision only if it undoes the last change of the keys', async () => {
+    for (const line of ['put tint/a blue', 'put tint/a green']) await ctl(line);
+    const green = await revisionOf('history tint/a');
+    const hint = async (args: string): Promise<string> => {
+      const { code, stdout, stderr } = await ctl(`kv restore ${args}`, TERMINAL);
+      expect([code, stdout]).toEqual([0, expect.stringContaining('nothing to write')]);
+      return stderr;
+    };
+    expect(await hint(`tint/a --rev ${green}`)).toContain(`--rev ${green - 1}`);
+    await ctl('del tint/a');
+    expect(await hint(`tint/ --rev ${green}`)).toMatch(/^(?!.*--rev).*add --prefix/s);
+    expect(await hint(`tnit/ --prefix --rev ${green}`)).not.toContain('--rev');
+    await ctl(`kv restore tint/ --prefix --rev ${green} --apply`);
+    expect(await stored('tint/a')).toBe('green');
+    expect(await hint(`tint/ --prefix --rev ${green}`)).not.toContain('--rev');
+  });
+
   it('list every key of a large revision', async () => {
     await putAll(Object.keys(numbered('wide/', 1200)));
     await ctl('del --prefix wide/');
@@ -383,6 +400,10 @@ describe('history and kv restore', () => {
     });
     await ctl(`kv restore kept --apply ${/--rev \d+/.exec(remedy!)![0]}`);
     expect(await stored('kept')).toBe('old');
+    expect(await ctl(`kv restore other --rev ${compacted}`, TERMINAL)).toMatchObject({
+      code: 0,
+      stderr: expect.not.stringContaining('--rev'),
+    });
   });
 
   it.each(['history', 'history a b', 'history a --limit=-1', 'kv restore a', 'kv restore --rev 2'])(
@@ -414,8 +435,8 @@ describe('clients', () => {
 
   it('says how to find a key that does not exist', async () => {
     await ctl('put /locks/pylock holder');
-    const [, search] = /"kontikictl (get .*)"/.exec((await ctl('clients pylock', TERMINAL)).stderr) ?? [];
-    expect((await ctl(`${search}`.replace('PREFIX', '/'))).stdout).toContain('/locks/pylock');
+    const [, search] = /"kontikictl (.*)"/.exec((await ctl('clients pylock', TERMINAL)).stderr) ?? [];
+    expect((await ctl(search!)).stdout).toContain('pylock');
     expect((await ctl('clients /locks/pylock', TERMINAL)).stderr).toBe('');
   });
 

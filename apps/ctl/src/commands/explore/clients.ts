@@ -15,7 +15,7 @@ export const clients: Run = async (invocation) => {
   const { report, nowMs } = await readClients(settings, { key: toBytes(key ?? ''), limit, ...limited });
   print.show('clients', { report, nowMs });
   if (report.key?.exists === false && host.stderr.isTerminal) {
-    const search = `${host.name} get --prefix --keys-only PREFIX`;
+    const search = `${host.name} tree`;
     host.stderr.write(`clients takes an exact key, or the name of an etcd lock or election. "${search}" lists keys.\n`);
   }
   const silent = report.members.flatMap(({ name, problem }) => (problem === undefined ? [] : [name]));

@@ -8,7 +8,7 @@ import { interruption } from '../../process/interruption.js';
 import { StatusLine } from '../../process/status-line.js';
 import { CallError } from '../../session/call-error.js';
 import { failedWith } from '../../session/error-kinds.js';
-import { oldestRevision } from '../../session/key-history.js';
+import { isLastChange, oldestRevision } from '../../session/key-history.js';
 import { keyOrPrefix } from '../key-or-prefix.js';
 import { withSession } from '../with-session.js';
 import { connectedStore, onConflictOf } from './flag-values.js';
@@ -69,8 +69,10 @@ export const restore: Run = async (invocation) => {
       say('There is nothing to write');
       if (!host.stderr.isTerminal || leased.length + expired.length > 0) return;
       const isEmpty = 'key' in target && counts.equal + later === 0;
-      if (isEmpty) host.stderr.write('For the keys in a folder, add --prefix.\n');
-      if (revision > 1) host.stderr.write(`To undo the change of revision ${revision}, use --rev ${revision - 1}.\n`);
+      if (await isLastChange(connected.session, target, revision, connected.limited))
+        host.stderr.write(`To undo the change of revision ${revision}, use --rev ${revision - 1}.\n`);
+      else if (isEmpty) host.stderr.write('For the keys in a folder, add --prefix.\n');
+      else host.stderr.write(`"${host.name} history" lists the changes of these keys, with their revisions.\n`);
       return;
     }
     if (!flags.isOn('apply')) return say('Nothing was written. To write this, repeat the command with --apply');
