@@ -4,7 +4,7 @@ import { bumpAbove } from '../../src/backup/read/bump-step.js';
 import { pemOf } from '../../src/certificates/chain.js';
 import type { DataDirectory } from '../../src/deploy/plan/data-directories.js';
 import { describeRestore, describeRestoreStep } from '../../src/deploy/plan/describe-restore.js';
-import { droppedMembers, planRestore } from '../../src/deploy/plan/restore.js';
+import { checkMachines, droppedMembers, planRestore } from '../../src/deploy/plan/restore.js';
 import type { RestoreOptions, RestoreRecord } from '../../src/deploy/plan/restore-model.js';
 import { configOf, inputsOf, otherCa, type World, world } from './world.js';
 
@@ -62,7 +62,17 @@ function restore(w: World, { options: given, record: recorded, properties = {}, 
   const plan = planRestore({ wanted, found, options }, record);
   const lines = plan.steps.map((step) => describeRestoreStep(step).replace(/ on [\d.]+/, ''));
   const [refusal, warning] = [plan.refusals.join('\n'), plan.warnings.join('\n')];
-  return { ...plan, lines, refusal, warning, overview: describeRestore(wanted, found, record) };
+  const early = (earlier?: RestoreRecord) =>
+    checkMachines({ wanted, found, options }, record.dropped, earlier).refusals.join('\n');
+  return {
+    ...plan,
+    firstRefusal: early(),
+    resumedRefusal: early(record),
+    lines,
+    refusal,
+    warning,
+    overview: describeRestore(wanted, found, record),
+  };
 }
 
 it('changes nothing on members that have data without --replace-data, and shows what they have', () => {
@@ -96,7 +106,7 @@ it.each<[string, (w: World) => unknown, Case, string]>([
   ['a full disk', () => {}, { freeBytes: 2 ** 30 }, 'Free some space'],
   ['data without authentication', () => {}, { record: { isAuthEnabled: false } }, '--allow-no-auth'],
   ['a revision that a member has reached', () => {}, { record: { revision: 40 } }, 'has passed the revision'],
-  ['an unreachable member', (w) => w.unreachable.add('m3'), {}, 'add --without m3'],
+  ['an unreachable member', (w) => w.unreachable.add('m3'), {}, '--without m3'],
   ['no member', () => {}, { options: { without: ['m1', 'm2', 'm3'] } }, 'No voting member'],
   [
     'another cluster',
@@ -134,6 +144,23 @@ it.each<[string, (w: World) => unknown, Case, string]>([
   const w = world();
   change(w);
   expect(restore(w, given)).toMatchObject({ steps: [], refusal: expect.stringContaining(remedy) });
+});
+
+it.each([
+  ['--at 60s', ' --at 30@1.2'],
+  ['--snapshot a.db', ''],
+])('after %s, the advice to begin again names the same state', (request, flag) => {
+  const w = world();
+  const record = { request, point: '30@1.2', stage: 'exchanging' } as const;
+  const again = flag && ` with${flag}`;
+  expect(restore(w, { record }).refusal).toMatch(new RegExp(`restore again${again}$`));
+  w.unreachable.add('m3');
+  expect(restore(w, { record: { ...record, stage: 'sending' } })).toMatchObject({
+    firstRefusal: expect.stringContaining('add --without m3'),
+    resumedRefusal: expect.stringContaining(`repeat it with${flag} --without m3`),
+  });
+  expect(restore(w, { record }).refusal).toContain(`repeat it with${flag} --without m3\n`);
+  expect(restore(w, { record: { ...record, stage: 'starting' } }).refusal).toContain('discards');
 });
 
 it('accepts data without authentication when told to, and says how to enable it', () => {

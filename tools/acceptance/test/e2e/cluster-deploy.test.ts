@@ -196,6 +196,33 @@ describe.skipIf(!canCreateMachines())('cluster deploy', () => {
     expect(stored).toEqual(expect.arrayContaining(readFileSync(rig.at('written'), 'utf8').trim().split('\n')));
   });
 
+  it('follows the advice after a machine was lost during a restore, and takes that machine again', async () => {
+    // After the way back, the backup has two histories.
+    const [, chain] = /or (--chain \d+)/.exec(await rig.run(`${RESTORE} --at latest --dry-run`, 1))!;
+    const command = `${RESTORE} --at latest ${chain} --replace-data`;
+    const keptOnM1 = () =>
+      readdirSync(rig.on('10.0.0.1', 'var/lib/kontiki')).find((name) => /before-restore/.test(name));
+    let text = '';
+    while (keptOnM1() === undefined) text = await rig.run(`runs=1 interrupted ${command}`, 99);
+    const [point, original] = [/Restore point: (revision \d+)/.exec(text)![1]!, keptOnM1()!.replace('m1.data', '')];
+
+    const refusal = await rig.run(`mv ../machines/10.0.0.3.pid ../down; ${command}`, 1);
+    const [, flags] = /repeat it with (--at \S+ --without m3)/.exec(refusal) ?? [];
+    expect(flags).toMatch(/^--at \d/);
+    expect(await rig.run(`${RESTORE} --give-up`)).toContain(original);
+    const second = await rig.run(`${RESTORE} ${chain} --replace-data ${flags}`);
+    expect(second).toContain(`All members serve ${point} `);
+    expect(second).toContain(original);
+
+    await rig.run(`mv ../down ../machines/10.0.0.3.pid; kontikictl cluster add m3=10.0.0.3 --dir ${DIR}`);
+    const [, remedy] = /has data of the cluster.*`(.*)`/.exec(await rig.run(DEPLOY, 1)) ?? [];
+    await rig.run(`ssh 10.0.0.3 '${remedy}' && ${DEPLOY}`);
+    const id = /^(\w+), started, m3,/m.exec(await rig.run(`. ${DIR}/admin/env; kontikictl member list`))![1]!;
+    const isVoter = "kontikictl member list | grep ', m3,.*false$'";
+    await rig.run(`until ${isVoter}; do kontikictl member promote ${id} || sleep 1; done`);
+    expect(await rig.run('kontikictl get greeting --print-value-only')).toBe('mistake\n');
+  });
+
   it('removes the leader although each run is killed after one step, and its machine takes it again', async () => {
     // m2 has a `wal-dir` of its own, which the member that replaces it does not have.
     const id = /^(\w+), started, m2,/m.exec(await rig.run('kontikictl member list'))![1]!;

@@ -8,6 +8,7 @@ import type { Invocation, Run } from '../../command-line/command.js';
 import { readRestoreRecord, removeRestoreRecord, unfinishedRestore } from '../../deploy/folder/restore-record.js';
 import { readPackage, readWanted } from '../../deploy/folder/wanted.js';
 import type { RestoreOptions, RestoreRecord } from '../../deploy/plan/restore-model.js';
+import { samePointFlags } from '../../deploy/plan/restore-refusals.js';
 import { runRestore } from '../../deploy/run/restore.js';
 import { requestOf } from '../../deploy/run/restore-source.js';
 import { badArguments } from '../../process/exit.js';
@@ -73,10 +74,8 @@ function optionsOf({ args, flags }: Invocation): Omit<RestoreOptions, 'sshUser'>
   };
 }
 
-function afterGivingUp(
-  folder: ClusterFolder,
-  { stage, title, wayBack, id, hasBackupUser }: RestoreRecord,
-): readonly string[] {
+function afterGivingUp(folder: ClusterFolder, record: RestoreRecord): readonly string[] {
+  const { stage, title, wayBack, id, hasBackupUser } = record;
   const names = [...folder.state.members.map(({ name }) => name), ...(hasBackupUser ? [BACKUP] : [])];
   const deploy = folder.command(`cluster deploy --start ${names.join()}`);
   const states = {
@@ -92,5 +91,9 @@ function afterGivingUp(
     ],
     starting: [`All members have the restored data. To keep it, run \`${deploy}\`.`, ...wayBack],
   };
-  return [`The restore of ${title} is given up. No machine was changed by that.`, ...states[stage]];
+  return [
+    `The restore of ${title} is given up. No machine was changed by that.`,
+    ...samePointFlags(record).map((flag) => `To restore that point later, use ${flag}.`),
+    ...states[stage],
+  ];
 }

@@ -6,11 +6,11 @@ import { posix } from 'node:path';
 import { shellWord } from '@kontiki/diagnosis/shell';
 import { isSameAuthority } from '../../certificates/chain.js';
 import { DEPLOY_FILE, SETTINGS_FILE } from '../../cluster-folder/names.js';
-import { isSetAside } from './data-directories.js';
+import { dataPathsOf, isSetAside, REMOVED } from './data-directories.js';
 import { certificatesIn, unknownFiles } from './files.js';
 import { loweredLimit } from './limits.js';
 import { differences, forcesNewCluster, identityChanges, mayBootstrap, settingOf } from './member-config.js';
-import { BACKUP_VARIABLES, configOf, configPathOf, MEMBER_HOME } from './model.js';
+import { BACKUP_VARIABLES, configOf, configPathOf, MEMBER_HOME, UNITS } from './model.js';
 import type { Situation, Target } from './situation.js';
 
 type Rule = (target: Target, situation: Situation) => string | undefined;
@@ -61,8 +61,15 @@ const otherCluster: Rule = (
   const ids = new Set(members.flatMap((each) => each.facts.data?.clusterId ?? []));
   if (data.clusterId !== undefined && data.clusterId !== cluster?.id && (cluster !== undefined || ids.size > 1)) {
     const own = `has data of the cluster ${data.clusterId.toString(16)}`;
-    if (cluster !== undefined)
-      return `${own}, and the running members have that of ${cluster.id.toString(16)}. ${remedy}`;
+    if (cluster !== undefined) {
+      const suffix = REMOVED + data.clusterId.toString(16);
+      const renames = dataPathsOf(service).map((path) => `mv -T ${shellWord(path)} ${shellWord(path + suffix)}`);
+      const command = [`systemctl disable --now ${UNITS.member}`, ...renames].join(' && ');
+      return (
+        `${own}, and the running members have that of ${cluster.id.toString(16)}. Check the address. ` +
+        `If that cluster is not needed, as after a restore, run this as root on that machine only: \`${command}\``
+      );
+    }
     const others = members.filter((each) => (each.facts.data?.clusterId ?? data.clusterId) !== data.clusterId);
     return `${own}, unlike ${others.map(({ title }) => title).join(', ')}. Check the addresses. During a restore, give every member the restored data`;
   }

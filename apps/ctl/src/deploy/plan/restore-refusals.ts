@@ -35,9 +35,7 @@ export function machineRefusals(
   const refusals = [
     ...absent.map(({ name }) => {
       const cause = wanted.services.some((each) => each.name === name) ? 'is unreachable' : 'has no subfolder';
-      const remedy = isSending
-        ? `add --without ${name}`
-        : `give this restore up with --give-up, and repeat it with --without ${name}`;
+      const remedy = remedyWithout(name, record);
       return `${name} ${cause}, and may still run the old cluster. If its machine is gone for good, ${remedy}`;
     }),
     ...(hasStranger && isSending
@@ -54,6 +52,22 @@ export function machineRefusals(
   return refusals.length === 0 && kept.length === 0
     ? ['No voting member would be left. Name fewer in --without']
     : refusals;
+}
+
+/** The flags with which a new restore gets the same state. A time ago, or `latest`, would choose a later one. */
+export function samePointFlags({ request, point }: RestoreRecord): readonly string[] {
+  return request.startsWith('--snapshot') ? [] : [`--at ${point}`];
+}
+
+function remedyWithout(name: string, record?: RestoreRecord): string {
+  if (record === undefined) return `add --without ${name}`;
+  const flags = [...samePointFlags(record), `--without ${name}`].join(' ');
+  const loss = record.stage === 'starting' ? '. That discards any writes that the restored members have accepted' : '';
+  return `give this restore up with --give-up, and repeat it with ${flags}${loss}`;
+}
+
+function beginAgain(record: RestoreRecord): string {
+  return ['Give it up with --give-up, and restore again', ...samePointFlags(record)].join(' with ');
 }
 
 /** A deployment tries a setting on one member, and puts the old one back. A restore would stop all members with it. */
@@ -73,15 +87,13 @@ function dataRefusal({ service, facts }: Target, found: RestoreFacts, record?: R
     const isInPlace = facts.data?.clusterId?.toString(16) === record.clusterId;
     // The log, which has the cluster's id, is exchanged last.
     const isStaged = record.stage === 'exchanging' && directories.at(-1)!.properties.has('staged');
-    return isInPlace || isStaged
-      ? undefined
-      : 'no longer has the data of this restore. Give it up with --give-up, and restore again';
+    return isInPlace || isStaged ? undefined : `no longer has the data of this restore. ${beginAgain(record)}`;
   }
   const obstacle = obstacleToRenaming(service, directories);
   if (obstacle !== undefined) return `cannot take the data: ${obstacle}`;
   if (record === undefined) return undefined;
   if ((found.revisions.get(service.name) ?? 0) >= record.revision) {
-    return 'has passed the revision that this restore has chosen. Give it up with --give-up, and restore again';
+    return `has passed the revision that this restore has chosen. ${beginAgain(record)}`;
   }
   const { path, freeBytes, properties } = directories[0]!;
   const neededBytes = (properties.has('staged') ? 1 : 2) * record.bytes + SPARE_BYTES;

@@ -39,11 +39,12 @@ export function droppedMembers(
 export function checkMachines(
   restore: Restore,
   dropped: readonly string[],
+  earlier?: RestoreRecord,
 ): { readonly refusals: readonly string[]; readonly isUnconfirmed: boolean } {
   const { found, options } = restore;
   const situation = situationOfRestore(restore);
   return {
-    refusals: machineRefusals(situation, found, dropped, options.without),
+    refusals: machineRefusals(situation, found, dropped, options.without, earlier),
     isUnconfirmed: dataConfirmation(situation, options).length > 0,
   };
 }
@@ -231,6 +232,11 @@ function wayBackOf(
     dropped.length === 0
       ? []
       : [`The old cluster still lists ${dropped.join(', ')}: run \`${sync}\`, and \`${remove}\` for each.`];
+  // After a restore that was given up, the members' present data is not the original.
+  const older = old
+    .flatMap(({ facts }) => facts.dataDirectories.filter((path) => path.includes(BEFORE_RESTORE)))
+    .map((path) => path.slice(path.lastIndexOf(BEFORE_RESTORE)));
+  const note = `These steps return to the data that this restore has replaced. The data from before earlier restores, also unfinished ones, is in directories that end with ${[...new Set(older)].sort().join(', ')}.`;
   return [
     `The old data is kept beside the new one, in directories that end with ${BEFORE_RESTORE}${id}. To return to it, run:`,
     ...kept.map((target) => asRoot(target, 'systemctl', 'disable', '--now', UNITS.member)),
@@ -239,5 +245,6 @@ function wayBackOf(
       ? [`  ${start}`, ...rest]
       : ['The old cluster has lost members, so then follow docs/guides/lose-the-quorum.md.']),
     'That lowers the revision, so also restart all clients that watch or cache keys.',
+    ...(older.length > 0 ? [note] : []),
   ];
 }

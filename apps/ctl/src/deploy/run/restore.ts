@@ -47,7 +47,7 @@ export async function runRestore(invocation: Invocation, request: RestoreRequest
   const wanted = await readWanted(folder, dropped);
   const restore: Restore = { wanted, found, options };
   const { refusals, isUnconfirmed } =
-    stage === 'sending' ? checkMachines(restore, dropped) : { refusals: [], isUnconfirmed: false };
+    stage === 'sending' ? checkMachines(restore, dropped, earlier) : { refusals: [], isUnconfirmed: false };
   if (refusals.length > 0) throw refusalError(refusals);
 
   // The service prunes files that the restore is reading, and must not record a cluster that is half restored.
