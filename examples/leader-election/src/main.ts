@@ -10,7 +10,7 @@ export async function run(client: Client, print: (line: string) => void): Promis
       async (signal, leadership) => {
         print(`${name} cleans`);
         // The transaction only succeeds as long as this worker is the leader.
-        const entry = client.txn().if(() => [leadership.isHeld]);
+        const entry = client.txn().if(() => [leadership.guard]);
         await entry.then((t) => [t.put('cleaned-by', name)]).commit({ signal });
         if (!signal.aborted) await new Promise((resolve) => signal.addEventListener('abort', resolve, { once: true }));
       },

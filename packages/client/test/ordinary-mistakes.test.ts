@@ -1,7 +1,18 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { type Client, json } from '../src/index.js';
-import { lock, openSession, queue, register } from '../src/recipes/index.js';
+import {
+  configuration,
+  election,
+  lock,
+  openSession,
+  queue,
+  readLock,
+  register,
+  schedule,
+  semaphore,
+} from '../src/recipes/index.js';
 import { TestEnvironment } from './support/environment.js';
+import { where } from './support/schemas.js';
 
 let environment: TestEnvironment;
 let client: Client;
@@ -53,13 +64,15 @@ it('a replica does not answer for keys outside its range', async () => {
 });
 
 it.each([
-  [null, 1],
-  [0, 1],
-  ['', 1],
+  [null, 0],
+  [0, 0],
+  ['', 0],
   [new Response('', { status: 500 }), 0],
   [new Response(''), 1],
   [undefined, 1],
   ['PONG', 1],
+  [new Error('down'), 0],
+  [() => false, 0],
 ])('a health check that returns %o lists %i instances', async (result, count) => {
   await using _listed = await register(client, 'users', { address: 'a:1' }, { check: async () => result });
   expect(await client.count({ prefix: 'users/' })).toBe(count);
@@ -70,6 +83,105 @@ it('a ttl is not a timestamp', async () => {
   const calls = [() => client.put('a', '1', { ttl }), () => client.lease({ ttl }), () => lock(client, 'a', { ttl })];
   for (const call of calls) await expect(call()).rejects.toMatchObject(refusal('looks like a timestamp'));
   await client.put('a', '1', { ttl: '36500d' });
+});
+
+it('a number in another unit is refused, with both spellings', async () => {
+  for (const ttl of [18_000, 36_000]) {
+    await expect(lock(client, 'a', { ttl })).rejects.toMatchObject(
+      refusal(`'${ttl}s' if you mean that, or '${ttl}ms'`),
+    );
+  }
+  await expect(client.put('a', '1', { ttl: 1_799_163_582 })).rejects.toMatchObject(refusal('timestamp in seconds'));
+  await expect(lock(client, 'a', { wait: Date.UTC(2027, 0) })).rejects.toMatchObject(refusal('a timestamp'));
+  const options = { check: () => true, every: 5 };
+  await expect(register(client, 'a', { address: 'a:1' }, options)).rejects.toMatchObject(refusal("or '5ms'"));
+  for (const ttl of [30_000, 90_000, 21 * 86_400_000, '36000ms'] as const) await client.put('a', '1', { ttl });
+});
+
+it('isHeld is a boolean, and guard the condition', async () => {
+  const jobs = queue(client, 'jobs');
+  await jobs.put('1');
+  for (const held of [await lock(client, 'a'), await election(client, 'b').campaign('me'), await jobs.take()]) {
+    const write = async () =>
+      (
+        await client
+          .txn()
+          .if(() => [held.guard])
+          .commit()
+      ).succeeded;
+    expect(() => client.txn().if(() => [held.isHeld as never])).toThrow('pass held.guard');
+    expect([held.isHeld, await write()]).toEqual([true, true]);
+    await held[Symbol.asyncDispose]();
+    expect([held.isHeld, await write()]).toEqual([false, false]);
+  }
+});
+
+it('an occurrence does not claim to be the latest', async () => {
+  const timetable = { nextRun: (after: Date) => new Date(after.getTime() - (after.getTime() % 1_000) + 1_000) };
+  const run = schedule(client, 'a', timetable, ({ isLatest }) => Promise.reject(new Error(String(isLatest))));
+  await expect(environment.until(run)).rejects.toMatchObject(refusal('occurrence.guard'));
+});
+
+it('nested names are independent, or refused where their keys cannot be told apart', async () => {
+  for (const name of ['jobs/high', 'jobs/items', 'jobs/', 'jobs']) {
+    await lock(client, name, { wait: 0 });
+    await expect(queue(client, name).take({ wait: 0 })).rejects.toMatchObject({ code: 'DEADLINE_EXCEEDED' });
+    await queue(client, name).put(name);
+  }
+  await readLock(client, 'db');
+  await expect(lock(client, 'db/read')).rejects.toMatchObject(refusal("client.namespace('db/') and 'read'"));
+  expect(() => election(client, 'db/write')).toThrow('writeLock');
+  await lock(client.namespace('db/'), 'write', { wait: 0 });
+  expect(await client.count({ prefix: 'db/write/' })).toBe(1);
+});
+
+it('a semaphore keeps to the smallest limit of its holders', async () => {
+  const strict = await semaphore(client, 'a', { permits: 2 });
+  await semaphore(client, 'a', { permits: 5 });
+  await expect(semaphore(client, 'a', { permits: 5, wait: 0 })).rejects.toMatchObject({ code: 'DEADLINE_EXCEEDED' });
+  const waiting = [1, 2, 3].map(() => semaphore(client, 'a', { permits: 5 }));
+  await environment.clock.advance(10);
+  await strict.release();
+  await Promise.all(waiting);
+});
+
+it('a primitive default must pass its schema, unless that converts', async () => {
+  const open = (schema: ReturnType<typeof where>, value: unknown) =>
+    configuration(client, 'app', { a: { schema, default: value } });
+  const positive = where((value) => typeof value === 'number' && value > 0);
+  for (const opened of [
+    () => open(positive, 0),
+    () => open(positive, '5'),
+    () =>
+      open(
+        where((v) => v === 'on'),
+        'no',
+      ),
+  ]) {
+    await expect(opened()).rejects.toMatchObject(refusal('settings.a is rejected by its schema'));
+  }
+  const seconds = where(
+    (value) => typeof value === 'number' && value <= 60,
+    (value: number) => value * 1_000,
+  );
+  await expect(configuration(client, 'app', { a: { default: Number.NaN } })).rejects.toMatchObject(refusal('NaN'));
+  await using _converted = await open(seconds, 5_000);
+  await using _unset = await open(positive, null);
+});
+
+it('a delete whose end is undefined does not run to the last key', async () => {
+  await client.put('z', '1');
+  const range = { start: 'a', end: undefined } as never;
+  await expect(client.delete(range)).rejects.toMatchObject(refusal('pass only { start }'));
+  expect(() => client.op.delete(range)).toThrow('pass only { start }');
+  expect((await client.delete({ start: 'a' })).deleted).toBe(1);
+});
+
+it('numbers are not ordered as text', () => {
+  const value = client.store({ value: json<number>() }).when.value('a');
+  expect(() => value.gt(9)).toThrow('update or stm');
+  expect(() => value.lt(9)).toThrow('update or stm');
+  value.eq(9);
 });
 
 describe('an error names the mistake', () => {
@@ -86,7 +198,7 @@ describe('an error names the mistake', () => {
 
   it('in an element of an array', () => {
     expect(() => client.txn().if((t) => [t.exists('a'), false as never])).toThrow(
-      /^element 1 of what `if` is given must be a condition .*, not false$/,
+      /^element 1 of what `if` is given must be a condition .*, not false\. /,
     );
     expect(() => client.txn().then(() => [Promise.resolve() as never])).toThrow(
       /not a promise.*outside the transaction/,

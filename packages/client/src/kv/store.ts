@@ -205,7 +205,7 @@ export class Store<V, In = V, K extends Key = string> {
   async delete(target: Target, options: DeleteOptions & RequestOptions = NO_OPTIONS): Promise<DeleteResult<V, K>> {
     if (options !== NO_OPTIONS) checkOptions(options, DELETING);
     const writer = new BinaryWriter();
-    writeDelete(writer, this.format.scope.span(target), options.prevKv ?? false);
+    writeDelete(writer, this.format.scope.spanToDelete(target), options.prevKv ?? false);
     const message = await this.connection.calls.unary(DELETE, writer.finish(), options);
     return this.format.reader.deleted(new BinaryReader(message), message.length);
   }

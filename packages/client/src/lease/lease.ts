@@ -1,10 +1,10 @@
 import { rpc } from '@kontiki/proto';
 import type { AsyncClosable } from '@kontiki/std';
-import { check, checkOptions, FLAG, type Kind, type KindsOf, POSITIVE, required } from '../arguments.js';
+import { check, checkOptions, FLAG, type Kind, type KindsOf, required } from '../arguments.js';
 import { canceled } from '../async/cancellation.js';
 import { type CallExecutor, type Method, REQUEST_OPTIONS, type RequestOptions } from '../calls/call-executor.js';
 import { EtcdError, isEtcdError } from '../errors.js';
-import { DURATION, type Duration, toMs } from '../values/duration.js';
+import { type Duration, isLongDuration, toMs, unitHint } from '../values/duration.js';
 import { LEASE_ID, type LeaseId, leaseId } from '../values/ids.js';
 import { withJsonIds } from '../values/json-ids.js';
 import { renewOnce } from './renew-once.js';
@@ -43,18 +43,8 @@ interface Term {
 
 export const TTL: Kind = {
   description: "a second or more, as milliseconds or text with the unit ms, s, m, h or d, such as '24h'",
-  accepts: (value) =>
-    DURATION.accepts(value) &&
-    toMs(value as Duration, 'ttl') >= 1_000 &&
-    value !== Number.POSITIVE_INFINITY &&
-    !looksLikeSeconds(value) &&
-    !looksLikeTimestamp(value),
-  hint: (value) => {
-    if (looksLikeTimestamp(value)) return 'This number looks like a timestamp: subtract Date.now(), or give it a unit';
-    if (!POSITIVE.accepts(value)) return undefined;
-    const milliseconds = (value as number) < 1_000 ? '' : `, or '${value}ms' if you mean milliseconds`;
-    return `This number looks like seconds: write '${value}s' if you mean that${milliseconds}`;
-  },
+  accepts: (value) => isLongDuration(value) && value !== Number.POSITIVE_INFINITY,
+  hint: unitHint,
 };
 const LEASE_OPTIONS: KindsOf<LeaseOptions> = { ...REQUEST_OPTIONS, ttl: required(TTL), keepAlive: FLAG, id: LEASE_ID };
 const STATUS_OPTIONS: KindsOf<StatusOptions> = { ...REQUEST_OPTIONS, keys: FLAG };
@@ -122,17 +112,6 @@ export class Lease implements AsyncClosable {
   async [Symbol.asyncDispose](): Promise<void> {
     await this.revoke({ timeout: DISPOSE_TIMEOUT_MS }).catch(() => undefined);
   }
-}
-
-/** As a duration, it would be more than 31 years. */
-function looksLikeTimestamp(ttl: unknown): boolean {
-  return Number.isFinite(ttl) && (ttl as number) >= 1e12;
-}
-
-/** Numbers such as 3600 and 2592000 are round as seconds but not as milliseconds. */
-function looksLikeSeconds(ttl: unknown): boolean {
-  if (typeof ttl !== 'number') return false;
-  return (ttl % 600 === 0 && ttl % 1_000 !== 0) || (ttl % 86_400 === 0 && ttl % 60_000 !== 0);
 }
 
 /** @param randomId  replaces the default id @throws EtcdError */

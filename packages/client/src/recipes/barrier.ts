@@ -6,7 +6,7 @@ import { idOf, LEASE, type LeaseRef } from '../values/ids.js';
 import { waitUntilComplete } from './barrier-arrivals.js';
 import { Candidates } from './candidates.js';
 import { HeldKey } from './held-key.js';
-import { checkNamed } from './named.js';
+import { checkNamed, checkQueuedName } from './named.js';
 import { ACQUIRE_OPTIONS, type AcquireOptions, acquireInOrder, type QueuedKey } from './queued-key.js';
 import { WAIT_OPTIONS, type WaitOptions, withWaitLimit } from './wait-limit.js';
 import { waitUntilFewerThan } from './wait-strategy.js';
@@ -112,7 +112,7 @@ export async function doubleBarrier(
   options: DoubleBarrierOptions,
 ): Promise<BarrierParticipant> {
   // biome-ignore lint/complexity/noArguments: a parameter would make the mistake legal in TypeScript.
-  checkNamed(client, name, arguments[3]);
+  checkQueuedName(client, name, arguments[3]);
   checkOptions<DoubleBarrierOptions>(options, { ...ACQUIRE_OPTIONS, parties: required(POSITIVE) });
   const { parties, ...acquire } = options;
   return new BarrierParticipant(

@@ -9,7 +9,7 @@ import { toBytes } from '../values/key.js';
 import type { KeyValue } from '../values/key-value.js';
 import { Candidates } from './candidates.js';
 import { HeldKey } from './held-key.js';
-import { checkNamed } from './named.js';
+import { checkQueuedName } from './named.js';
 import { type AcquireOptions, acquireInOrder, type QueuedKey } from './queued-key.js';
 import { retryUntilAnswered } from './retry-until-answered.js';
 import { SESSION, type Session } from './session.js';
@@ -37,7 +37,7 @@ export class Leadership extends HeldKey {
       // Requires the previous revision, so that a late attempt cannot overwrite a newer value.
       const txn = this.#space
         .txn()
-        .if((t) => [this.isHeld, t.mod(key).eq(this.#valueRevision)])
+        .if((t) => [this.guard, t.mod(key).eq(this.#valueRevision)])
         .then((t) => [t.put(key, value, { lease: session.lease })])
         .else((t) => [t.get(key, { as: 'bytes' })]);
       const result = await retryUntilAnswered(this.#space.connection.calls, signal, () => txn.commit({ signal })).catch(
@@ -158,7 +158,7 @@ export class Election {
 /** Returns the election with this name, without a request. */
 export function election(client: Namespace, name: string): Election {
   // biome-ignore lint/complexity/noArguments: a parameter would make the mistake legal in TypeScript.
-  checkNamed(client, name, arguments[2]);
+  checkQueuedName(client, name, arguments[2]);
   return new Election(client, name);
 }
 

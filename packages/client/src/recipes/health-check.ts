@@ -36,6 +36,7 @@ export async function repeatCheck(
     const reason = error instanceof Error ? error.message : describe(error);
     warn(`has thrown (${reason})`, 'To fail without this warning, return false');
   };
+  const onEmpty = (result: unknown): void => warn(`has returned ${describe(result)}`, 'Return true or false');
   const hasPassed = (ms: number, end: AbortSignal): Promise<boolean> =>
     calls.sleep(ms, end).then(
       () => true,
@@ -52,7 +53,7 @@ export async function repeatCheck(
     const number = ++started;
     const running = new LinkedAbortController(signal);
     const overdue = hasPassed(limitMs, running.signal);
-    void isPassing(check, onThrown).then((isHealthy) => {
+    void isPassing(check, onThrown, onEmpty).then((isHealthy) => {
       running.abort(undefined);
       report(number, isHealthy);
     });
@@ -64,11 +65,21 @@ export async function repeatCheck(
   } while (!signal.aborted && (await hasPassed(everyMs, signal)));
 }
 
-async function isPassing(check: () => unknown, onThrown: (error: unknown) => void): Promise<boolean> {
+async function isPassing(
+  check: () => unknown,
+  onThrown: (error: unknown) => void,
+  onEmpty: (result: unknown) => void,
+): Promise<boolean> {
   try {
     const result = await check();
-    // `null` and 0 pass, because they may be a missing key or an exit code. `ok` is that of a `Response`.
-    return result !== false && !(isObject(result) && result['ok'] === false);
+    // As from `.catch((error) => error)`.
+    if (result instanceof Error) throw result;
+    if (typeof result === 'function') throw new Error('its result is a function, which it has not called');
+    // A check without a result fails by throwing. `ok` is that of a `Response`.
+    if (result === undefined || result) return !(isObject(result) && result['ok'] === false);
+    // Reported, because 0 may be meant as an exit code, and `null` as the absence of an error.
+    if (result !== false) onEmpty(result);
+    return false;
   } catch (error) {
     onThrown(error);
     return false;

@@ -7,7 +7,7 @@ import type { QueuedKey } from './queued-key.js';
  *
  * A lease cannot guarantee that only one process believes to be the holder: after a pause of a minute, a process does
  * not know yet that its lease has expired, and a write that it has sent may arrive after the next holder has started.
- * `signal` aborts as early as possible. To exclude such writes, use {@link HeldKey.isHeld} for keys of the same
+ * `signal` aborts as early as possible. To exclude such writes, use {@link HeldKey.guard} for keys of the same
  * cluster, and the {@link HeldKey.fencingToken} for other systems.
  */
 export class HeldKey implements AsyncClosable {
@@ -39,8 +39,13 @@ export class HeldKey implements AsyncClosable {
     return this.queuedKey.signal;
   }
 
-  /** Condition for transactions: `client.txn().if(() => [lock.isHeld]).then(…)` writes only while it is held. */
-  get isHeld(): Condition {
+  /** Whether it is held, as far as this process knows: false once `signal` has aborted. Writes need `guard`. */
+  get isHeld(): boolean {
+    return !this.signal.aborted;
+  }
+
+  /** Condition for transactions: `client.txn().if(() => [lock.guard]).then(…)` writes only while it is held. */
+  get guard(): Condition {
     return this.queuedKey.exists;
   }
 

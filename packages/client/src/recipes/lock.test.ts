@@ -93,9 +93,9 @@ describe('a lock', () => {
     const { other, hadMs } = await environment.until(next);
     expect(lostMs).toBeLessThanOrEqual(hadMs);
     expect(held.signal.reason).toMatchObject({ code: 'LEASE_LOST' });
-    const late = client.txn().if(() => [held.isHeld]);
+    const late = client.txn().if(() => [held.guard]);
     expect(await late.then((t) => [t.put('x', 'late')]).commit()).toMatchObject({ succeeded: false });
-    const fine = client.txn().if(() => [other.isHeld]);
+    const fine = client.txn().if(() => [other.guard]);
     expect(await fine.then((t) => [t.put('x', 'fine')]).commit()).toMatchObject({ succeeded: true });
   });
 

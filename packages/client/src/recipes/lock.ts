@@ -1,7 +1,7 @@
 import { CALLBACK, check } from '../arguments.js';
 import type { Namespace } from '../kv/namespace.js';
 import { HeldKey } from './held-key.js';
-import { checkNamed } from './named.js';
+import { checkQueuedName } from './named.js';
 import { type AcquireOptions, acquireInOrder } from './queued-key.js';
 
 /** An acquired lock. */
@@ -25,7 +25,7 @@ export class Lock extends HeldKey {
  */
 export async function lock(client: Namespace, name: string, options: AcquireOptions = {}): Promise<Lock> {
   // biome-ignore lint/complexity/noArguments: a parameter would make the mistake legal in TypeScript.
-  checkNamed(client, name, arguments[3]);
+  checkQueuedName(client, name, arguments[3]);
   return new Lock(await acquireInOrder(client, { name }, options));
 }
 

@@ -66,8 +66,13 @@ export class QueueItem<V> implements AsyncClosable {
     return this.#claim.revision;
   }
 
+  /** Whether the item is held, as far as this process knows: false once `signal` has aborted. Writes need `guard`. */
+  get isHeld(): boolean {
+    return !this.signal.aborted;
+  }
+
   /** Condition for transactions: true while no other consumer can take the item. */
-  get isHeld(): Condition {
+  get guard(): Condition {
     return this.#space.when.create(this.#claim.key).eq(this.#claim.revision);
   }
 
@@ -85,7 +90,7 @@ export class QueueItem<V> implements AsyncClosable {
     // An edit after the claim has not been processed, and must not be deleted.
     const txn = this.#space
       .txn()
-      .if(() => [this.isHeld, this.#space.when.mod(item).lt(revision)])
+      .if(() => [this.guard, this.#space.when.mod(item).lt(revision)])
       .then((t) => [t.delete(item), t.delete(key), ...results])
       .else((t) => [t.get(item, { as: 'none' })]);
     this.#stopWatching();
@@ -141,7 +146,7 @@ export class QueueItem<V> implements AsyncClosable {
     // Compares the revision, so that a later claim of another consumer is not deleted.
     const txn = this.#space
       .txn()
-      .if(() => [this.isHeld])
+      .if(() => [this.guard])
       .then((t) => [t.delete(key)]);
     const release = (): Promise<unknown> => txn.commit({ timeout: '3s' });
     // Retried until the session ends, which deletes the claim, too.

@@ -2,7 +2,7 @@ import { checkOptions, type Kind, type KindsOf, POSITIVE, required } from '../ar
 import { LinkedAbortController } from '../async/linked-abort-controller.js';
 import { backOff } from '../calls/outage.js';
 import type { Namespace } from '../kv/namespace.js';
-import { DURATION, type Duration, toMs } from '../values/duration.js';
+import { type Duration, isLongDuration, toMs, unitHint } from '../values/duration.js';
 import { checkNamed } from './named.js';
 import { retryUntilAnswered } from './retry-until-answered.js';
 import { WAIT_OPTIONS, type WaitOptions, withWaitLimit } from './wait-limit.js';
@@ -19,10 +19,8 @@ export interface RateLimit {
 
 const SECONDS: Kind = {
   description: "whole seconds, as milliseconds or text such as '15s'",
-  accepts: (value) => {
-    const ms = DURATION.accepts(value) ? toMs(value as Duration, 'per') : 0;
-    return ms >= 1_000 && ms % 1_000 === 0;
-  },
+  accepts: (value) => isLongDuration(value) && toMs(value as Duration, 'per') % 1_000 === 0,
+  hint: unitHint,
 };
 const RATE: KindsOf<RateLimit> = { limit: required(POSITIVE), per: required(SECONDS) };
 

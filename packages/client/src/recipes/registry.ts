@@ -16,7 +16,7 @@ import { isRepairable, isTransient } from '../error-table.js';
 import { EtcdError, isEtcdError } from '../errors.js';
 import type { Namespace } from '../kv/namespace.js';
 import type { Op } from '../txn/op.js';
-import { DURATION, type Duration, toMs } from '../values/duration.js';
+import { DURATION, type Duration, INTERVAL, toMs } from '../values/duration.js';
 import { toBytes } from '../values/key.js';
 import { repeatCheck } from './health-check.js';
 import { type Instance, instances } from './instance.js';
@@ -29,13 +29,13 @@ import { openSession, type Session } from './session.js';
 export interface RegisterOptions {
   /** Time until an instance that has crashed is removed. Default 15 s. */
   readonly ttl?: Duration | undefined;
-  /** Health check. It fails if it throws, or returns `false` or a `Response` that is not `ok`. */
+  /** Health check. It fails if it throws, or returns `false`, `null`, 0, `''` or a `Response` that is not `ok`. */
   readonly check?: (() => unknown) | undefined;
   /** Interval of the health check. Default 5 s. */
   readonly every?: Duration | undefined;
 }
 
-const REGISTER_OPTIONS: KindsOf<RegisterOptions> = { ttl: DURATION, check: CALLBACK, every: DURATION };
+const REGISTER_OPTIONS: KindsOf<RegisterOptions> = { ttl: DURATION, check: CALLBACK, every: INTERVAL };
 /** Limits the writes if another program keeps deleting or replacing the key. */
 const RELIST_DELAY_MS = 100;
 

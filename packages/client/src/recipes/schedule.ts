@@ -4,7 +4,7 @@ import { canceled } from '../async/cancellation.js';
 import { EtcdError } from '../errors.js';
 import type { Namespace } from '../kv/namespace.js';
 import type { Condition } from '../txn/condition.js';
-import { DURATION, type Duration, toMs } from '../values/duration.js';
+import { type Duration, isLongDuration, toMs, unitHint } from '../values/duration.js';
 import type { KeyValue } from '../values/key-value.js';
 import { checkNamed } from './named.js';
 import { retryUntilAnswered } from './retry-until-answered.js';
@@ -22,7 +22,9 @@ export interface Occurrence {
   /** Increases with each occurrence. A store that rejects smaller tokens than it has seen is safe from late runs. */
   readonly fencingToken: number;
   /** Condition for transactions: no later occurrence was claimed. */
-  readonly isLatest: Condition;
+  readonly guard: Condition;
+  /** @deprecated Throws, because only the cluster can tell. Use `guard` in a transaction. */
+  readonly isLatest?: unknown;
   /** Aborts when the `signal` of the schedule does. */
   readonly signal: AbortSignal;
 }
@@ -41,7 +43,8 @@ const TIMETABLE: Kind = {
 };
 const DELAY: Kind = {
   description: "a second or more, as milliseconds or text with the unit ms, s, m, h or d, such as '24h'",
-  accepts: (value) => DURATION.accepts(value) && toMs(value as Duration, 'maxDelay') >= 1_000,
+  accepts: isLongDuration,
+  hint: unitHint,
 };
 const OPTIONS: KindsOf<ScheduleOptions> = { maxDelay: DELAY, signal: SIGNAL };
 /** Timers do not follow the wall clock when it is set, so it is read at least this often. */
@@ -128,8 +131,14 @@ export async function schedule(
     // Another instance may have claimed an earlier occurrence, so this one is looked at again.
     if (fencingToken === undefined) continue;
     doneMs = dueMs;
-    await task({ time: new Date(dueMs), fencingToken, isLatest: client.when.mod(key).eq(fencingToken), signal });
+    const occurrence = { time: new Date(dueMs), fencingToken, guard: client.when.mod(key).eq(fencingToken), signal };
+    await task(Object.defineProperty(occurrence, 'isLatest', { get: refuseIsLatest }));
   }
+}
+
+function refuseIsLatest(): never {
+  const remedy = 'write client.txn().if(() => [occurrence.guard]) instead of isLatest';
+  throw new EtcdError('INVALID_ARGUMENT', `only the cluster can tell whether an occurrence is the latest: ${remedy}`);
 }
 
 function timeOf(kv: KeyValue | undefined): number | undefined {

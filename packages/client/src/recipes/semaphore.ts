@@ -1,26 +1,32 @@
 import { checkOptions, POSITIVE, required } from '../arguments.js';
 import type { Namespace } from '../kv/namespace.js';
 import { Lock } from './lock.js';
-import { checkNamed } from './named.js';
+import { checkQueuedName } from './named.js';
 import { ACQUIRE_OPTIONS, type AcquireOptions, acquireInOrder } from './queued-key.js';
-import { waitUntilAmongOldest } from './wait-strategy.js';
+import { permitsValue, waitUntilAmongOldest } from './wait-strategy.js';
 
 /** Options of {@link semaphore}. */
 export type SemaphoreOptions = AcquireOptions & {
-  /** Maximum number of holders. Must be the same for all clients. */
+  /** Maximum number of holders. If clients differ, the smallest number of those that hold or wait applies. */
   readonly permits: number;
 };
 
 /**
  * Acquires one of several permits, in the order of the requests. There can be several holders, so fencing tokens do not
- * order them; `isHeld` and `signal` are those of a lock.
+ * order them; `guard` and `signal` are those of a lock.
  *
  * @throws EtcdError like {@link lock}
  */
 export async function semaphore(client: Namespace, name: string, options: SemaphoreOptions): Promise<Lock> {
   // biome-ignore lint/complexity/noArguments: a parameter would make the mistake legal in TypeScript.
-  checkNamed(client, name, arguments[3]);
+  checkQueuedName(client, name, arguments[3]);
   checkOptions<SemaphoreOptions>(options, { ...ACQUIRE_OPTIONS, permits: required(POSITIVE) });
   const { permits, ...acquire } = options;
-  return new Lock(await acquireInOrder(client, { name, strategy: waitUntilAmongOldest(permits) }, acquire));
+  return new Lock(
+    await acquireInOrder(
+      client,
+      { name, value: permitsValue(permits), strategy: waitUntilAmongOldest(permits) },
+      acquire,
+    ),
+  );
 }

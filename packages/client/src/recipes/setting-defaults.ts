@@ -34,10 +34,15 @@ export interface DecodedSetting {
 
 type Path = readonly string[];
 
+/** Inputs with which a schema can show that it converts, for example text or seconds to milliseconds. */
+const SAMPLE_INPUTS: readonly unknown[] = [1, 10, 1_000, '1', '1s', '1ms', 'true', true];
+const REJECTED_PRIMITIVE = 'is rejected by its schema (one that converts must accept the default, too)';
+
 /** Adds the fields that the default lacks and the schema supplies. Never throws. */
 export function completeDefault(setting: SettingType): CompletedDefault {
   const { schema, default: value } = setting;
-  if (schema === undefined || !isPlainObject(value)) return { value };
+  if (schema === undefined) return { value };
+  if (!isPlainObject(value)) return { value, problem: isRejected(schema, value) ? REJECTED_PRIMITIVE : undefined };
   const result = tryValidate(schema, inputOf(setting));
   if (result.issues === undefined) return { value: withMissing(value, result.value) };
   const paths = result.issues.map(pathOf);
@@ -47,6 +52,18 @@ export function completeDefault(setting: SettingType): CompletedDefault {
   if (missing.length > 0) return { value, problem: `lacks ${missing.join(', ')}` };
   const isRejectedAsWhole = paths.some((path) => path.length === 0);
   return { value, problem: isRejectedAsWhole ? 'is rejected by its schema' : undefined };
+}
+
+/** Whether a primitive default is no input of a schema that, as far as it shows, returns only what it also accepts. */
+function isRejected(schema: StandardSchema<unknown, unknown>, value: unknown): boolean {
+  if (!['string', 'number', 'boolean'].includes(typeof value)) return false;
+  if (tryValidate(schema, value).issues === undefined) return false;
+  return ![undefined, String(value), ...SAMPLE_INPUTS].some((input) => {
+    const first = tryValidate(schema, input);
+    if (first.issues !== undefined || typeof first.value !== typeof value) return false;
+    const second = tryValidate(schema, first.value);
+    return second.issues !== undefined || !Object.is(second.value, first.value);
+  });
 }
 
 /** The default as an input. Each field is in its JSON form; if the schema rejects that, as it is; or else left out. */

@@ -22,6 +22,8 @@ export function checkSettings(settings: Readonly<Record<string, unknown>>): void
     if (SCHEMA.accepts(setting)) throw refuse('is a schema, not a setting');
     if (!isObject(setting) || !('default' in setting)) throw refuse('has no default');
     checkOptions<SettingType>(setting, { schema: SCHEMA, default: DEFAULT }, `settings.${name}`);
+    // As from `Number(process.env.UNSET)`.
+    if (Number.isNaN(setting['default'])) throw refuse('has NaN as its default');
     // Only a schema can make a function of a stored value.
     if (typeof setting['default'] === 'function' && !setting['schema']) throw refuse('has a function as its default');
   }

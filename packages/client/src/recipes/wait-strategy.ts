@@ -48,17 +48,33 @@ export const waitUntilOldest: WaitStrategy = async (space, context, onMustWait) 
   }
 };
 
-/** Waits until the key is among the `count` oldest. Each key watches all older ones. */
+/** The value of a semaphore's key, which tells later callers its limit. */
+export function permitsValue(permits: number): string {
+  return `permits=${permits}`;
+}
+
+/** Keys of other recipes and of earlier releases state no limit. */
+function permitsOf(value: unknown): number {
+  const digits = typeof value === 'string' ? /^permits=([1-9]\d*)$/.exec(value)?.[1] : undefined;
+  return digits === undefined ? Number.POSITIVE_INFINITY : Number(digits);
+}
+
+/** Waits until the key is among the `count` oldest, and within the limit of each older key. It watches all of them. */
 export function waitUntilAmongOldest(count: number): WaitStrategy {
   return async (space, context, onMustWait) => {
     const { blockers, signal } = context;
-    const { kvs, revision } = await olderKeys(space, context, {});
-    const keys = kvs.filter((kv) => blockers.has(kv)).map(({ key }) => key);
-    if (keys.length < count) return;
-    onMustWait();
-    await waitUntilFewerThan(blockers.store, { prefix: '' }, { keys, revision, fewerThan: count }, signal);
-    // Throws if the own key was lost in the meantime.
-    await olderKeys(space, context, { limit: 1 });
+    for (;;) {
+      // Throws if the own key was lost in the meantime.
+      const { kvs, revision } = await olderKeys(space, context, {});
+      const older = kvs.filter((kv) => blockers.has(kv));
+      const limit = older.reduce((least, { value }) => Math.min(least, permitsOf(value)), count);
+      if (older.length < limit) return;
+      onMustWait();
+      // A smaller limit ends with its key, so then each release counts.
+      const fewerThan = Math.min(count, older.length);
+      const keys = older.map(({ key }) => key);
+      await waitUntilFewerThan(blockers.store, { prefix: '' }, { keys, revision, fewerThan }, signal);
+    }
   };
 }
 

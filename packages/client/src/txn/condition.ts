@@ -1,8 +1,10 @@
 import { type BinaryWriter, rpc } from '@kontiki/proto';
 import { CompareTag } from '@kontiki/proto/tags';
+import { equals } from '@kontiki/std';
 import { COUNT, check } from '../arguments.js';
+import { EtcdError } from '../errors.js';
 import { LEASE_ID } from '../values/ids.js';
-import { isRange, type Key, type Target } from '../values/key.js';
+import { isRange, type Key, type Target, toBytes } from '../values/key.js';
 import type { Format } from '../wire/format.js';
 
 /** A condition of a transaction. */
@@ -80,8 +82,9 @@ export class Conditions<In, K extends Key> {
 
   /** The encoded value, compared byte by byte. */
   value(target: Target): Comparable<In> {
-    return this.#compare(target, Targets.VALUE, (value) => {
+    return this.#compare(target, Targets.VALUE, (value, result) => {
       const encoded = this.#format.encode(isRange(target) ? '' : target, value);
+      if (result === Results.GREATER || result === Results.LESS) refuseDigits(value, encoded);
       return (writer) =>
         typeof encoded === 'string'
           ? writer.tag(CompareTag.value).string(encoded)
@@ -93,13 +96,13 @@ export class Conditions<In, K extends Key> {
   #compare<T>(
     target: Target,
     field: number,
-    operandOf: (value: T) => (writer: BinaryWriter) => unknown,
+    operandOf: (value: T, result: number) => (writer: BinaryWriter) => unknown,
   ): Comparable<T> {
     const { key, end } = this.#format.scope.span(target);
     const condition =
       (result: number) =>
       (value: T): Condition => {
-        const writeOperand = operandOf(value);
+        const writeOperand = operandOf(value, result);
         return {
           write: (writer) => {
             writer
@@ -121,6 +124,14 @@ export class Conditions<In, K extends Key> {
       lt: condition(Results.LESS),
     };
   }
+}
+
+/** Servers compare bytes, so 10 would be less than 9. */
+function refuseDigits(value: unknown, encoded: string | Uint8Array): void {
+  if (typeof value !== 'number' && typeof value !== 'bigint') return;
+  if (!equals(toBytes(encoded), toBytes(String(value)))) return;
+  const remedy = 'read the key, compare its value, and write with update or stm';
+  throw new EtcdError('INVALID_ARGUMENT', `gt and lt compare a value as text, not as a number: ${remedy}`);
 }
 
 const Results = rpc.Compare_CompareResult;

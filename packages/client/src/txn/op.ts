@@ -132,7 +132,7 @@ export class Ops<V, In, K extends Key> {
   delete(target: Target, options: DeleteOptions = {}): Op<DeleteResult<V, K>> {
     checkOptions(options, DELETE_OPTIONS);
     const { scope, reader } = this.#format;
-    const span = scope.span(target);
+    const span = scope.spanToDelete(target);
     return {
       isRead: false,
       write: (writer) => {

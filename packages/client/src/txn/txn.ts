@@ -1,6 +1,6 @@
 import { BinaryReader, BinaryWriter } from '@kontiki/proto';
 import { RequestOpTag, TxnRequestTag, TxnResponseTag } from '@kontiki/proto/tags';
-import { CALLBACK, check, checkOptions, listOf, made } from '../arguments.js';
+import { CALLBACK, check, checkOptions, type Kind, listOf, made } from '../arguments.js';
 import { type CallExecutor, type Method, REQUEST_OPTIONS, type RequestOptions } from '../calls/call-executor.js';
 import { EtcdError } from '../errors.js';
 import type { Key } from '../values/key.js';
@@ -37,7 +37,11 @@ const READING_TXN: Method = { path: '/etcdserverpb.KV/Txn', isRepeatable: true, 
 
 const hint = (value: unknown): string | undefined =>
   value instanceof Promise ? 'The function must not be async' : undefined;
-const CONDITIONS = { ...listOf(made('a condition such as t.mod(key).eq(revision)', 'write')), hint };
+const CONDITION: Kind = {
+  ...made('a condition such as t.mod(key).eq(revision)', 'write'),
+  hint: (value) => (typeof value === 'boolean' ? 'Instead of held.isHeld, pass held.guard' : undefined),
+};
+const CONDITIONS = { ...listOf(CONDITION), hint };
 const STEPS = { ...listOf(stepKind('t.put(key, value)')), hint };
 
 /**

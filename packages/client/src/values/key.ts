@@ -113,6 +113,14 @@ export class KeyPrefix<K extends Key = Key> {
     else writer.tag(tag).bytes(this.full(key));
   }
 
+  /** Like {@link span}. An `end` that is there but `undefined` would delete up to the last key, so it is refused. */
+  spanToDelete(target: Target): WireRange {
+    const span = this.span(target);
+    const { start, end } = target as { readonly start?: Key; readonly end?: Key };
+    if (start === undefined || end !== undefined || !Object.hasOwn(target as Range, 'end')) return span;
+    throw new EtcdError('INVALID_ARGUMENT', 'end is undefined: to delete up to the last key, pass only { start }');
+  }
+
   /** @throws EtcdError `INVALID_ARGUMENT`, also for options inside a range */
   span(target: Target): WireRange {
     if (!isRange(target)) {

@@ -182,10 +182,13 @@ describe('a registration', () => {
     expect([checks > 2, warnings]).toEqual([true, [expect.stringMatching(/^KONTIKI_CHECK_FAILED.*api\/a:1.*no 2/)]]);
   });
 
-  it.each([false, 0, null, '', undefined])('fails its check by no falsy result except false: %s', async (result) => {
-    const { isListed } = await register(client, 'api', INSTANCE, { check: async () => result });
-    expect([isListed, (await stored()) !== undefined]).toEqual([result !== false, result !== false]);
-  });
+  it.each([false, 0, null, '', undefined])(
+    'fails its check by every falsy result except undefined: %s',
+    async (result) => {
+      const { isListed } = await register(client, 'api', INSTANCE, { check: async () => result });
+      expect([isListed, (await stored()) !== undefined]).toEqual([result === undefined, result === undefined]);
+    },
+  );
 
   it('is not listed while its check hangs, and is listed again when a later one passes', async () => {
     const warnings = recordWarnings();

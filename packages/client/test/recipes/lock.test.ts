@@ -61,8 +61,8 @@ it('under all faults, there is never more than one holder that can write', async
           await at.sleep(1);
           for (const { signal } of before) expect(signal.aborted).toBe(true);
           for (let left = holdMs; left > 0; left -= 1_000) {
-            const { fencingToken, isHeld } = held;
-            const write = own.txn().if(() => [isHeld]);
+            const { fencingToken, guard } = held;
+            const write = own.txn().if(() => [guard]);
             // Some get no response, but are applied.
             void write
               .then((t) => [t.put('register', `${fencingToken}`)])

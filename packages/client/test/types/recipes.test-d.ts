@@ -92,8 +92,9 @@ async function held(hold: Lock | Leadership | BarrierParticipant): Promise<void>
   expectTypeOf(hold).toExtend<HeldKey>();
   expectTypeOf(hold.key).toBeString();
   expectTypeOf(hold.signal).toEqualTypeOf<AbortSignal>();
-  expectTypeOf(hold.isHeld).toEqualTypeOf<Condition>();
-  client.txn().if(() => [hold.isHeld]);
+  expectTypeOf(hold.isHeld).toBeBoolean();
+  expectTypeOf(hold.guard).toEqualTypeOf<Condition>();
+  client.txn().if(() => [hold.guard]);
   if ('release' in hold) await hold.release();
 }
 
@@ -234,7 +235,7 @@ async function queues(): Promise<void> {
   const job = await jobs.take({ wait: '5s' });
   expectTypeOf(job).toEqualTypeOf<QueueItem<{ n: number }>>();
   expectTypeOf(job.value.n / job.fencingToken).toBeNumber();
-  expectTypeOf([job.signal, job.isHeld] as const).toEqualTypeOf<readonly [AbortSignal, Condition]>();
+  expectTypeOf([job.signal, job.guard] as const).toEqualTypeOf<readonly [AbortSignal, Condition]>();
   await job.done([client.op.put('sum', '7')]);
   expectTypeOf(await queue(client, 'a').take()).toEqualTypeOf<QueueItem<string>>();
 }
@@ -297,7 +298,7 @@ async function schedules(): Promise<void> {
     expectTypeOf(occurrence.time).toEqualTypeOf<Date>();
     expectTypeOf(occurrence.signal).toEqualTypeOf<AbortSignal>();
     expectTypeOf(occurrence.fencingToken).toBeNumber();
-    expectTypeOf(occurrence.isLatest).toEqualTypeOf<Condition>();
+    expectTypeOf(occurrence.guard).toEqualTypeOf<Condition>();
   };
   await schedule(client, 'a', timetable, task, options);
   // @ts-expect-error a timetable is synchronous

@@ -92,7 +92,7 @@ async function hold(
       await record.write('guarded write', { kind: 'put', key: recordOf(queue.name), value, lease: 0n }, async () => {
         const done = await client
           .txn()
-          .if(() => [held.isHeld])
+          .if(() => [held.guard])
           .then((t) => [t.put(recordOf(queue.name), value)])
           .commit();
         return done.succeeded ? done : undefined;

@@ -104,7 +104,7 @@ export async function recipes(user: User, clocksDrift: boolean): Promise<void> {
     await attempt(
       client
         .txn()
-        .if(() => [held.isHeld])
+        .if(() => [held.guard])
         .then((op) => [op.put(`fenced/${name}`, String(held.fencingToken))])
         .commit(),
     );

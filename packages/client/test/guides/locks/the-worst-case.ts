@@ -15,7 +15,7 @@ const quick = await waiting;
 console.log('former holder knows:', slow.signal.aborted);
 
 const write = async (client: Client, held: Lock): Promise<boolean> => {
-  const conditional = client.txn().if(() => [held.isHeld]);
+  const conditional = client.txn().if(() => [held.guard]);
   return (await conditional.then((t) => [t.put('invoices/7', 'sent')]).commit()).succeeded;
 };
 console.log('writes to the cluster:', await write(stopped, slow), await write(running, quick));

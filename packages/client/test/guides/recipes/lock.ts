@@ -3,7 +3,7 @@ import { client } from '../client.js';
 
 {
   await using held = await lock(client, 'jobs/report', { wait: '30s', ttl: '20s' });
-  const write = client.txn().if(() => [held.isHeld]);
+  const write = client.txn().if(() => [held.guard]);
   const { succeeded } = await write.then((t) => [t.put('report', 'done')]).commit();
   console.log(succeeded, held.fencingToken > 0);
 }
