@@ -18,3 +18,14 @@ it.each<readonly [string, () => unknown]>([
     expect.objectContaining({ code: 'GRPC_BAD_OPTION', message: expect.stringContaining(`"${meant}"?`) }),
   );
 });
+
+it.each([
+  [{ timeout: 5 }, '"timeoutMs"?'],
+  [{ headers: {} }, 'no option "headers"'],
+  [5_000, 'must be an object'],
+  [AbortSignal.abort(), '{ signal }'],
+])('a call with the options %o fails before it connects', async (options, text) => {
+  await using calls = new GrpcChannel({ address: 'unix:/nonexistent/grpc.sock', clock });
+  await expect(calls.unary('/a.B/C', new Uint8Array(), options as never)).rejects.toThrow(text);
+  await expect(calls.stream('/a.B/C', options as never).receive()).rejects.toThrow(text);
+});

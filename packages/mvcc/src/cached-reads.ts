@@ -1,11 +1,14 @@
 import { assert, EMPTY } from '@kontiki/std';
 import type { VersionLog } from './backend/backend.js';
+import { checkRangeOptions, checkTxnFields } from './check-arguments.js';
 import { countOperations, type MvccMetrics } from './metrics.js';
 import type { StoreState } from './store-state.js';
 import { isReadOnly, runTxn, type Txn, type TxnResult } from './txn/txn.js';
 import type { VersionSource } from './txn/version-reader.js';
 import { View } from './txn/view.js';
 import type { EncodedRangeResult, Key, KeyRange, RangeOptions } from './types.js';
+
+const NO_OPTIONS: RangeOptions = {};
 
 export interface CachedReadsOptions {
   /** @returns the current state. Must throw once the store is closed. */
@@ -56,7 +59,8 @@ export class CachedReads {
   }
 
   /** Like `MvccStore.encoded.range`. */
-  rangeEncoded(range: KeyRange, options: RangeOptions = {}): EncodedRangeResult | Promise<EncodedRangeResult> {
+  rangeEncoded(range: KeyRange, options: RangeOptions = NO_OPTIONS): EncodedRangeResult | Promise<EncodedRangeResult> {
+    if (options !== NO_OPTIONS) checkRangeOptions(options);
     this.#options.metrics.ranges.add();
     return this.run(
       (source, revision) => new View(source, revision).rangeEncoded(range, options),
@@ -69,6 +73,7 @@ export class CachedReads {
    * @param checkBytes  called with the size of all entries that were read so far. May throw to end the read.
    */
   async read(txn: Txn, checkBytes?: (bytes: number) => void): Promise<TxnResult> {
+    checkTxnFields(txn);
     assert(isReadOnly(txn), 'a read-only transaction has ranges and nothing else');
     const result = await this.run(
       (source, revision) => runTxn(txn, checkBytes ? counting(source, checkBytes) : source, revision, undefined, {}),

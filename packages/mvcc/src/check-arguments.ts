@@ -1,5 +1,5 @@
 /* Checks at run time what the types say. An option that is ignored would make a call read or change something else. */
-import { assert, checkBytes, checkOptionNames, checkOptions, type OptionNames } from '@kontiki/std';
+import { AssertionError, assert, checkBytes, checkOptionNames, checkOptions, type OptionNames } from '@kontiki/std';
 import type { MvccOptions, ReplaceOptions } from './options.js';
 import { type Compare, checkTargetAndResult } from './txn/compare.js';
 import type { DeleteOp, PutOp, RangeOp, Txn, TxnOp } from './txn/txn.js';
@@ -85,6 +85,7 @@ export const REPLACE_OPTIONS: OptionNames<ReplaceOptions> = {
   signal: true,
 };
 
+const OPERANDS = ['number', 'value', 'lease'] as const;
 const SORT_ORDERS: readonly string[] = ['none', 'ascend', 'descend'];
 const SORT_TARGETS: readonly string[] = ['key', 'version', 'create', 'mod', 'value'];
 
@@ -137,10 +138,16 @@ export function checkTxnFields(txn: Txn): void {
 function checkCompare(compare: Compare): void {
   checkOptionNames('a comparison', compare, COMPARE);
   checkTargetAndResult(compare);
-  if (compare.value === undefined) return;
+  const { target, number, value } = compare;
+  if (target === 'unknown') return;
+  const own = target === 'value' || target === 'lease' ? target : 'number';
+  const other = OPERANDS.find((name) => name !== own && compare[name] !== undefined);
+  if (other !== undefined && compare[own] === undefined) {
+    throw new AssertionError(`a comparison of ${target} takes its operand in the field ${own}, not in ${other}`);
+  }
   assert(
-    compare.target === 'value' || ArrayBuffer.isView(compare.value),
-    'the value to compare with must be bytes; a revision or a version is the field number',
+    number === undefined || (typeof number === 'number' && !Number.isNaN(number)),
+    'the number to compare with must be a number',
   );
-  checkBytes(compare.value, 'the value to compare with');
+  if (value !== undefined) checkBytes(value, 'the value to compare with');
 }

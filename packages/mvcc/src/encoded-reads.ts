@@ -1,4 +1,5 @@
 import type { Counter } from '@kontiki/std';
+import { checkRangeOptions } from './check-arguments.js';
 import type { SlicedReads } from './sliced-reads.js';
 import type { StoreState } from './store-state.js';
 import { View } from './txn/view.js';
@@ -29,6 +30,7 @@ export class EncodedReads {
 
   /** Like `MvccStore.range`. */
   range(range: KeyRange, options: RangeOptions = {}): EncodedRangeResult {
+    checkRangeOptions(options);
     const { versions, revision } = this.#options.state();
     this.#options.ranges.add();
     return new View(versions, revision).rangeEncoded(range, options);
@@ -41,6 +43,7 @@ export class EncodedReads {
     signal?: AbortSignal,
     pause?: PauseRead,
   ): Promise<PackedRangeResult> {
+    checkRangeOptions(options);
     return this.#options.sliced.read(options, signal, (view) => view.rangeEncoded(range, options), pause);
   }
 }

@@ -1,3 +1,4 @@
+import { checkOptionNames, type OptionNames } from '@kontiki/std';
 import type { SlicedReads } from './sliced-reads.js';
 import type {
   KeyRange,
@@ -10,6 +11,17 @@ import type {
   VisitKey,
 } from './types.js';
 import type { Usage, UsageOptions } from './usage/types.js';
+
+const REVISION_OPTION = { revision: true } as const;
+const PART_OPTIONS: OptionNames<RangePartOptions> = { revision: true, limit: true, keysOnly: true, maxBytes: true };
+const USAGE_OPTIONS: OptionNames<UsageOptions> = {
+  prefix: true,
+  separator: true,
+  from: true,
+  sinceRevision: true,
+  maxEntries: true,
+  maxSamples: true,
+};
 
 /** Reads of ranges that are too large for one result. They yield to the event loop. */
 export class Scans {
@@ -24,6 +36,7 @@ export class Scans {
    * compaction above that revision makes later reads fail with `COMPACTED`, unless it is pinned.
    */
   part(range: KeyRange, options: RangePartOptions, signal?: AbortSignal): Promise<RangePart> {
+    checkOptionNames('scan.part', options, PART_OPTIONS);
     return this.#sliced.read(options, signal, (view) => view.part(range, options));
   }
 
@@ -38,6 +51,7 @@ export class Scans {
     signal?: AbortSignal,
     pause?: PauseRead,
   ): Promise<void> {
+    checkOptionNames('scan.keys', options, REVISION_OPTION);
     return this.#sliced.read(options, signal, (view) => view.visitKeys(range, visit, options), pause);
   }
 
@@ -45,10 +59,12 @@ export class Scans {
   ranges(
     reads: readonly RangeRead[],
     visit: (result: RangeResult) => boolean,
-    { revision = 0 }: Pick<RangeOptions, 'revision'> = {},
+    options: Pick<RangeOptions, 'revision'> = {},
     signal?: AbortSignal,
     pause?: PauseRead,
   ): Promise<void> {
+    checkOptionNames('scan.ranges', options, REVISION_OPTION);
+    const { revision = 0 } = options;
     return this.#sliced.read({ revision }, signal, (view) => view.visitRanges(reads, visit, revision), pause);
   }
 
@@ -58,6 +74,7 @@ export class Scans {
    * index is walked once, but few values are read. Compactions wait until it has ended.
    */
   usage(options: UsageOptions, signal?: AbortSignal, pause?: PauseRead): Promise<Usage> {
+    checkOptionNames('scan.usage', options, USAGE_OPTIONS);
     return this.#sliced.usage(options, { signal, pause });
   }
 }

@@ -22,6 +22,17 @@ it.each<readonly [string, (store: MvccStore) => unknown]>([
   ['"ignoreLease"?', (store) => store.txn(txnOf({ failure: [{ ...put, ignorelease: true }] }))],
   ['"revision"', (store) => store.txn(txnOf({ compares: [{ range, target: 'mod', result: 'equal', revision: 2 }] }))],
   ['field number', (store) => store.txn(txnOf({ compares: [{ range, target: 'mod', result: 'equal', value: 2 }] }))],
+  ['field lease', (store) => store.txn(txnOf({ compares: [{ range, target: 'lease', result: 'equal', number: 2 }] }))],
+  ['not in value', (store) => store.txn(txnOf({ compares: [{ range, target: 'mod', result: 'equal', value }] }))],
+  ['be a number', (store) => store.txn(txnOf({ compares: [{ range, target: 'mod', result: 'equal', number: null }] }))],
+  ['no option "rev"', (store) => store.encoded.range(range, { rev: 1 } as never)],
+  ['no option "rev"', (store) => store.encoded.rangeInSlices(range, { rev: 1 } as never)],
+  ['no option "rev"', (store) => store.cached.rangeEncoded(range, { rev: 1 } as never)],
+  ['no option "compare"', (store) => store.cached.read(txnOf({ success: [], compare: [] }))],
+  ['no option "rev"', (store) => store.scan.part(range, { maxBytes: 1, rev: 1 } as never)],
+  ['no option "limit"', (store) => store.scan.keys(range, () => undefined as never, { limit: 1 } as never)],
+  ['no option "limit"', (store) => store.scan.ranges([], () => true, { limit: 1 } as never)],
+  ['"prefix"?', (store) => store.scan.usage({ prefx: 'a' } as never)],
 ])('a call with an option that would be ignored throws, and changes nothing: %s', async (message, call) => {
   const clock = new ManualClock();
   const store = await MvccStore.open({ backend: await openMemoryBackend({ clock }), clock });

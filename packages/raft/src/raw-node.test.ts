@@ -18,6 +18,13 @@ function node(options: { log?: MemoryLog; hardState?: HardState; applied?: numbe
   });
 }
 
+it('refuses an option that it would ignore', () => {
+  const options = { raft: { id: 1n }, random: new SeededRandom(1), log: new MemoryLog(), applied: 0 };
+  const misspelt = { ...options, confState: { voters: [1n], learners: [] }, hardstate: {} };
+  expect(() => new RawNode(misspelt)).toThrow('"hardState"?');
+  expect(() => node().ready({ canpersist: false } as never)).toThrow('"canPersist"?');
+});
+
 describe('a node after a restart', () => {
   it('returns entries that were committed and not applied', () => {
     const log = new MemoryLog(undefined, [entry(1, 1), entry(2, 1), entry(3, 1)]);

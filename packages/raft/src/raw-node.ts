@@ -1,3 +1,4 @@
+import type { OptionNames } from '@kontiki/std';
 import { campaign, handleLeaderExit, takeOverWhenApplied, voteIsDurable } from './core/campaign.js';
 import { appendChange, type ProposalRejection, propose } from './core/leader.js';
 import { commitOffered, flushOffers } from './core/offers.js';
@@ -14,6 +15,7 @@ import type { MembershipChange } from './membership/change.js';
 import { encodeChange } from './membership/codec.js';
 import { toConfState } from './membership/configuration.js';
 import type { Message, ProposedEntry } from './message.js';
+import { checkNames } from './options.js';
 import type { Persist, ReadState, Ready } from './ready.js';
 import { type RaftStatus, statusOf } from './status.js';
 import {
@@ -28,6 +30,16 @@ import {
   type SoftState,
   type Term,
 } from './types.js';
+
+const OPTION_NAMES: OptionNames<StateOptions> = {
+  raft: true,
+  random: true,
+  log: true,
+  hardState: true,
+  confState: true,
+  applied: true,
+};
+const READY_OPTIONS = { canPersist: true } as const;
 
 /** How many proposals were accepted by the leader or forwarded to it, and why not all. */
 export interface ProposeResult {
@@ -52,6 +64,7 @@ export class RawNode {
 
   /** Throws RaftError INVALID_OPTIONS, LOG_LOST. */
   constructor(options: StateOptions) {
+    checkNames('new RawNode', options, OPTION_NAMES);
     this.#state = new State(options);
     this.#persistQueue = new PersistQueue(options.hardState ?? { term: 0, vote: NO_NODE, commit: 0 });
     this.#softState = this.#soft();
@@ -203,6 +216,7 @@ export class RawNode {
    * @param options.canPersist if false, no batch for the disk is returned; it continues to grow. Default true.
    */
   ready(options: { readonly canPersist?: boolean } = {}): Ready | undefined {
+    checkNames('ready', options, READY_OPTIONS);
     const state = this.#state;
     flushOfferedReads(state);
     if (state.role === 'leader') {

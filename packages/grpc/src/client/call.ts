@@ -1,3 +1,4 @@
+import { findUnknownOption, type OptionNames } from '@kontiki/std';
 import { ReceiveWindow, SendWindow } from '../frames/flow-control.js';
 import type { OutgoingStream } from '../messages/data-sender.js';
 import { type MessageOptions, MessageReader } from '../messages/message.js';
@@ -13,6 +14,17 @@ export interface CallOptions {
   readonly timeoutMs?: number;
   /** Aborting it cancels the call on both ends. */
   readonly signal?: AbortSignal;
+}
+
+const OPTION_NAMES: OptionNames<CallOptions> = { metadata: true, timeoutMs: true, signal: true };
+
+/** Runs for every call, so the usual options do not reach the general check. */
+function problemOf(options: CallOptions): string | undefined {
+  let isUsual = typeof options === 'object';
+  for (const name in options) isUsual &&= name === 'metadata' || name === 'timeoutMs' || name === 'signal';
+  if (isUsual) return undefined;
+  if (options instanceof AbortSignal) return 'pass the signal inside an object, as in { signal }';
+  return findUnknownOption('a call', options, OPTION_NAMES);
 }
 
 /** The connection of a client call. */
@@ -87,10 +99,13 @@ export abstract class ClientCall implements OutgoingStream, Expiring, Abortable 
   #reader: MessageReader | undefined = undefined;
   #receiveWindow: ReceiveWindow | undefined = undefined;
   #firstFrameBytes = 0;
+  /** Why the options are invalid, if one of them would be ignored. */
+  readonly optionsProblem: string | undefined;
 
   constructor(host: CallHost, path: string, options: CallOptions | undefined, nowMs: number) {
     this.host = host;
     this.path = path;
+    this.optionsProblem = options === undefined ? undefined : problemOf(options);
     this.metadata = options?.metadata;
     this.signal = options?.signal;
     this.deadlineMs = options?.timeoutMs === undefined ? Number.POSITIVE_INFINITY : nowMs + options.timeoutMs;

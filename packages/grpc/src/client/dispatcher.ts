@@ -113,6 +113,7 @@ export class Dispatcher implements CallHost {
   #rejection(call: ClientCall, nowMs: number): Status | undefined {
     if (this.#closed) return { code: StatusCode.Cancelled, details: 'the channel is closed' };
     if (call.signal?.aborted === true) return CANCELLED;
+    if (call.optionsProblem !== undefined) return { code: StatusCode.InvalidArgument, details: call.optionsProblem };
     // A text such as '5s' has made a text of the deadline.
     if (typeof call.deadlineMs !== 'number' || Number.isNaN(call.deadlineMs))
       return { code: StatusCode.InvalidArgument, details: 'timeoutMs is not a number' };

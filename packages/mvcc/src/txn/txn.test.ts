@@ -160,7 +160,7 @@ describe('a comparison', () => {
     for (const target of ['version', 'create', 'mod', 'lease'] as const) {
       expect(when({ target, result: 'equal' })).toBe(true);
       expect(when({ target, result: 'greater', number: -1, lease: -1n })).toBe(true);
-      expect(when({ target, result: 'less', number: 0 })).toBe(false);
+      expect(when({ target, result: 'less', number: 0, lease: 0n })).toBe(false);
     }
   });
 

@@ -45,17 +45,23 @@ export const rangeOptions: fc.Arbitrary<RangeOptions> = fc.record(
   { requiredKeys: [] },
 );
 
-const compares: fc.Arbitrary<Compare> = fc.record(
-  {
-    range: ranges,
-    target: fc.constantFrom('version', 'create', 'mod', 'value', 'lease', 'unknown'),
-    result: fc.constantFrom('equal', 'greater', 'less', 'notEqual', 'unknown'),
-    number: fc.integer({ min: -1, max: 12 }),
-    value: values,
-    lease: leases,
-  },
-  { requiredKeys: ['range', 'target', 'result'] },
-);
+const compares: fc.Arbitrary<Compare> = fc
+  .record(
+    {
+      range: ranges,
+      target: fc.constantFrom('version', 'create', 'mod', 'value', 'lease', 'unknown'),
+      result: fc.constantFrom('equal', 'greater', 'less', 'notEqual', 'unknown'),
+      number: fc.integer({ min: -1, max: 12 }),
+      value: values,
+      lease: leases,
+    },
+    { requiredKeys: ['range', 'target', 'result'] },
+  )
+  .map(({ range, target, result, ...operands }) => {
+    const own = target === 'value' || target === 'lease' ? target : 'number';
+    // The operands of other targets are refused unless its own is there.
+    return { range, target, result, ...(own in operands && operands) };
+  });
 
 const flags = fc.boolean();
 

@@ -51,22 +51,46 @@ export function splitOptions<K, V>(
   return { member: member as ReplicatedLevelOptions<K, V>, others: Object.fromEntries(others) };
 }
 
-const CLEAR_OPTIONS: readonly string[] = ['gt', 'gte', 'lt', 'lte', 'limit', 'reverse'];
+const RANGE_OPTIONS: readonly string[] = ['gt', 'gte', 'lt', 'lte', 'limit', 'reverse'];
 /** How other databases, and other calls of Level, select keys. */
 const SELECTORS: readonly string[] = ['prefix', 'start', 'end', 'from', 'to', 'key', 'range', 'sublevel'];
 
+const ENCODINGS: readonly string[] = ['keyEncoding', 'valueEncoding'];
+export const OPERATION_FIELDS: readonly string[] = ['sublevel', ...ENCODINGS];
+
 /**
- * Refuses an option that is meant to select keys: without it, `clear` would delete all. Those of other modules pass.
+ * Refuses an option that is meant to select keys: without it, the call would read or delete all. Those of other modules
+ * pass.
  *
  * @throws RaftError INVALID_OPTIONS
  */
-export function checkClearOptions(options: object): void {
+export function checkRangeOptions(caller: 'clear' | 'iterator', options: object): void {
   for (const [name, value] of Object.entries(options)) {
-    if (value === undefined || CLEAR_OPTIONS.includes(name)) continue;
-    if (SELECTORS.includes(name) || findMisspelt(name, CLEAR_OPTIONS) !== undefined) {
+    if (value === undefined || RANGE_OPTIONS.includes(name)) continue;
+    if (SELECTORS.includes(name) || findMisspelt(name, RANGE_OPTIONS) !== undefined) {
       throw invalid(
-        `clear has no option "${name}": select keys with ${CLEAR_OPTIONS.join(', ')}, or call clear on a sublevel`,
+        `${caller} has no option "${name}": select keys with ${RANGE_OPTIONS.join(', ')}, or call ${caller} on a sublevel`,
       );
     }
+  }
+  checkSpelling(caller, options);
+}
+
+/** A read would ignore `sublevel`. So do `put` and `del`, but Level's test suite requires them to accept it. @throws RaftError */
+export function checkReadOptions(caller: string, options: object): void {
+  if ((options as { readonly sublevel?: unknown }).sublevel !== undefined) {
+    throw invalid(`${caller} has no option "sublevel": call ${caller} on the sublevel`);
+  }
+  checkSpelling(caller, options);
+}
+
+/** Refuses a misspelt `sublevel` or encoding, with which a call would use other keys or values. @throws RaftError */
+export function checkSpelling(caller: string, options: object, names: readonly string[] = ENCODINGS): void {
+  for (const name in options) {
+    // The usual fields are too short to be a misspelling.
+    if (name.length < 7 || names.includes(name)) continue;
+    const meant = findMisspelt(name, names);
+    if (meant === undefined || (options as Readonly<Record<string, unknown>>)[name] === undefined) continue;
+    throw invalid(`${caller} has no option "${name}": did you mean "${meant}"?`);
   }
 }

@@ -17,7 +17,14 @@ import { encodeWrite, type Pair, type Requirement } from '../level/write.js';
 import type { CallOptions } from '../node/options.js';
 import type { RaftNode } from '../node/raft-node.js';
 import { abortDeferredCalls } from './abort-deferred-calls.js';
-import { checkClearOptions, type ReplicatedLevelOptions, splitOptions } from './options.js';
+import {
+  checkRangeOptions,
+  checkReadOptions,
+  checkSpelling,
+  OPERATION_FIELDS,
+  type ReplicatedLevelOptions,
+  splitOptions,
+} from './options.js';
 import { ReplicatedIterator } from './replicated-iterator.js';
 import { StandbyDeadline } from './standby-deadline.js';
 
@@ -221,6 +228,7 @@ export class ReplicatedLevel<K = string, V = string> extends AbstractLevel<strin
 
   /** @internal */
   async _get(key: Buffer, options: CallOptions): Promise<Buffer | undefined> {
+    checkReadOptions('get', options);
     const copy = Buffer.from(key);
     const value = await this.#read((store) => store.get(copy), options);
     return value && bufferOf(value);
@@ -228,6 +236,7 @@ export class ReplicatedLevel<K = string, V = string> extends AbstractLevel<strin
 
   /** @internal */
   async _getMany(keys: Buffer[], options: CallOptions): Promise<(Buffer | undefined)[]> {
+    checkReadOptions('getMany', options);
     const copies = keys.map((key) => Buffer.from(key));
     return (await this.#read((store) => store.getMany(copies), options)).map((value) => value && bufferOf(value));
   }
@@ -239,35 +248,43 @@ export class ReplicatedLevel<K = string, V = string> extends AbstractLevel<strin
 
   /** @internal */
   _hasMany(keys: Buffer[], options: CallOptions): Promise<boolean[]> {
+    checkReadOptions('has', options);
     const copies = keys.map((key) => Buffer.from(key));
     return this.#read((store) => store.hasMany(copies), options);
   }
 
   /** @internal */
   _iterator(options: ByteRange & CallOptions): ReplicatedIterator {
-    const opened = this.#read((store) => store.cursor(options), options);
-    return new ReplicatedIterator(this, options, opened, () => this.#checkNotDeposed());
+    // The first read rejects: for an iterator that was created before the database was open, a throw would fail `open`.
+    const open = async () => {
+      checkRangeOptions('iterator', options);
+      return this.#read((store) => store.cursor(options), options);
+    };
+    return new ReplicatedIterator(this, options, open(), () => this.#checkNotDeposed());
   }
 
   /** @internal */
   _put(key: Buffer, value: Buffer, options: WriteOptions): Promise<void> {
+    checkSpelling('put', options);
     return this._batch([{ type: 'put', key, value }], options);
   }
 
   /** @internal */
   _del(key: Buffer, options: WriteOptions): Promise<void> {
+    checkSpelling('del', options);
     return this._batch([{ type: 'del', key }], options);
   }
 
   /** @internal */
   _batch(operations: readonly ReplicatedChange[], options: WriteOptions): Promise<void> {
+    for (const operation of operations) checkSpelling('an operation of a batch', operation, OPERATION_FIELDS);
     const changes = operations.map((each) => ({ key: each.key, value: each.type === 'put' ? each.value : undefined }));
     return this.#track(this.#write(changes, options));
   }
 
   /** @internal */
   _clear(options: ByteRange & CallOptions & { readonly limit: number }): Promise<void> {
-    checkClearOptions(options);
+    checkRangeOptions('clear', options);
     return this.#track(this.#session!.clear(options));
   }
 

@@ -75,7 +75,7 @@ export async function startRaftNode<Result>(options: AnyNodeOptions<Result>): Pr
   try {
     const storage = await NodeStorage.open({ ...ports, directory, id, cluster, firstMembers, segmentBytes, logger });
     opened = storage;
-    if (storage.recovered.snapshot === undefined) memory?.checkEmpty();
+    if (storage.recovered.snapshot === undefined) memory?.checkEmpty(directory);
     // The node sets them before the transport calls one.
     const handlers: Partial<NodeHandlers> = {};
     const commands = new PendingCommands<Result>(ports.random);

@@ -67,6 +67,31 @@ it('refuses a clear whose range would be ignored, and passes the options of othe
   expect(await cluster.wait(db.keys().all())).toEqual(['!s!a', 'a']);
 });
 
+it('refuses options without which a call would use other keys', async () => {
+  const [db] = await cluster.start();
+  const sublevel = db.sublevel('s');
+  const put = { type: 'put', key: 'a', value: '1' } as const;
+  for (const [call, text] of [
+    [() => db.batch([{ ...put, subLevel: sublevel } as never]), '"sublevel"?'],
+    [
+      () =>
+        db
+          .batch()
+          .put('a', '1', { subLevel: sublevel } as object)
+          .write(),
+      '"sublevel"?',
+    ],
+    [() => db.get('a', { sublevel } as object), 'call get on the sublevel'],
+    [() => db.get('a', { valueencoding: 'json' } as object), '"valueEncoding"?'],
+    [() => db.iterator({ prefix: 'u/' } as object).all(), 'no option "prefix"'],
+    [() => sublevel.keys({ start: 'u' } as object).all(), 'no option "start"'],
+  ] as const) {
+    expect(await cluster.wait(call().then(() => 'accepted', String))).toContain(text);
+  }
+  await cluster.wait(db.batch([{ ...put, sublevel }]));
+  expect(await cluster.wait(db.keys({ highWaterMark: 1 } as object).all())).toEqual(['!s!a']);
+});
+
 it('clears after earlier writes and before later ones', async () => {
   const [, db] = await cluster.start();
   await cluster.wait(db.put('later', 'old'));

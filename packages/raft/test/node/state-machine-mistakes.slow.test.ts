@@ -37,6 +37,20 @@ it('refuses a state in memory that has applied commands, and accepts a new one',
   expect([list.words, await (await start(new WordList())).propose(encode('b'))]).toEqual([['a'], 2]);
 });
 
+it('refuses a new state machine that closes over the state of an earlier start', async () => {
+  const over = (words: number[]) => ({
+    apply: (command: Uint8Array) => words.push(...command),
+    snapshot: () => Uint8Array.from(words),
+    restore: () => expect.unreachable(),
+  });
+  const words: number[] = [];
+  const node = await start(over(words));
+  await node.propose(encode('a'));
+  await node.close();
+  for (const _ of [1, 2]) await expect(start(over(words))).rejects.toMatchObject(USED);
+  expect([words.length, await (await start(over([]))).propose(encode('b'))]).toEqual([1, 2]);
+});
+
 it('refuses a state in memory that another member has, until that closes without having changed it', async () => {
   const options = { stateMachine: new WordList() };
   const first = cluster.start(1n, options);

@@ -1,4 +1,4 @@
-import { copy, equals } from '@kontiki/std';
+import { copy, crc32c, equals } from '@kontiki/std';
 import { invalid } from '../../options.js';
 import type { LogIndex } from '../../types.js';
 import type { ReplicatedStateMachine, SnapshotChunks, SnapshotContent } from '../replicated-state-machine.js';
@@ -13,6 +13,10 @@ interface Usage {
 
 const usages: WeakMap<object, Usage> = new WeakMap();
 
+/** By directory, a checksum of the state that its last member in this process has changed and left. */
+const leftStates: Map<string, string> = new Map();
+const MAX_LEFT_STATES = 1_000;
+
 const REMEDY = 'create a new state machine, with an empty state, for each call of startRaftNode';
 const SHARED = `another member uses this stateMachine: ${REMEDY}`;
 
@@ -23,6 +27,8 @@ const SHARED = `another member uses this stateMachine: ${REMEDY}`;
 export class MemoryState<Result> {
   readonly #stateMachine: ReplicatedStateMachine<Result>;
   readonly #usage: Usage;
+  /** Set if the member has started with an empty state. */
+  #directory: string | undefined;
 
   /** @throws RaftError INVALID_OPTIONS if a member has the state, or has changed it */
   constructor(stateMachine: ReplicatedStateMachine<Result>) {
@@ -38,9 +44,14 @@ export class MemoryState<Result> {
   }
 
   /** For a start that has no snapshot to replace the state. @throws RaftError INVALID_OPTIONS */
-  checkEmpty(): void {
+  checkEmpty(directory: string): void {
     if (this.#usage.hasRestored && !this.#isInitial())
       throw invalid(`this stateMachine has the snapshot of an earlier start: ${REMEDY}`);
+    const { initial } = this.#usage;
+    // A new object may close over the variables of the old one.
+    if (initial !== undefined && leftStates.get(directory) === checksumOf(initial))
+      throw invalid(`this stateMachine has the state of an earlier start, and would get its commands again: ${REMEDY}`);
+    this.#directory = directory;
   }
 
   apply(command: Uint8Array, index: LogIndex): Result {
@@ -62,6 +73,12 @@ export class MemoryState<Result> {
   /** Must be called once, when the member has stopped or its start has failed. */
   release(): void {
     this.#usage.claims--;
+    const { initial } = this.#usage;
+    if (this.#directory === undefined || initial === undefined) return;
+    const left = copyOfState(this.#stateMachine);
+    if (left === undefined || equals(left, initial)) return;
+    if (leftStates.size >= MAX_LEFT_STATES) leftStates.delete(leftStates.keys().next().value!);
+    leftStates.set(this.#directory, checksumOf(left));
   }
 
   #isInitial(): boolean {
@@ -69,6 +86,10 @@ export class MemoryState<Result> {
     const current = initial && copyOfState(this.#stateMachine);
     return initial !== undefined && current !== undefined && equals(current, initial);
   }
+}
+
+function checksumOf(state: Uint8Array): string {
+  return `${state.length} ${crc32c(state)}`;
 }
 
 /** @returns `undefined` unless `snapshot` returns the whole state at once */
