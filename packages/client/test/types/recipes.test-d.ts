@@ -235,6 +235,7 @@ async function queues(): Promise<void> {
   const job = await jobs.take({ wait: '5s' });
   expectTypeOf(job).toEqualTypeOf<QueueItem<{ n: number }>>();
   expectTypeOf(job.value.n / job.fencingToken).toBeNumber();
+  expectTypeOf(job.isHeld).toBeBoolean();
   expectTypeOf([job.signal, job.guard] as const).toEqualTypeOf<readonly [AbortSignal, Condition]>();
   await job.done([client.op.put('sum', '7')]);
   expectTypeOf(await queue(client, 'a').take()).toEqualTypeOf<QueueItem<string>>();
@@ -298,6 +299,7 @@ async function schedules(): Promise<void> {
     expectTypeOf(occurrence.time).toEqualTypeOf<Date>();
     expectTypeOf(occurrence.signal).toEqualTypeOf<AbortSignal>();
     expectTypeOf(occurrence.fencingToken).toBeNumber();
+    expectTypeOf(occurrence.isLatest).toBeUnknown();
     expectTypeOf(occurrence.guard).toEqualTypeOf<Condition>();
   };
   await schedule(client, 'a', timetable, task, options);
