@@ -48,9 +48,9 @@ function isRoundAsSeconds(n: number): boolean {
   return (n % 600 === 0 && n % 1_000 !== 0) || (n % 3_600 === 0 && n % 5_000 !== 0);
 }
 
-/** A result of `Date.now()`. Larger numbers stand for "no limit". */
+/** A result of `Date.now()`. Numbers such as 50 or 100 years stand for "no limit". */
 function isEpochMs(value: unknown): boolean {
-  return typeof value === 'number' && value >= 1e12 && value < 4e12;
+  return typeof value === 'number' && value >= 1.7e12 && value < 2.5e12;
 }
 
 /**
