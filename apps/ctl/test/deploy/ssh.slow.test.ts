@@ -1,16 +1,19 @@
-import { spawnSync } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { type AddressInfo, connect, createServer } from 'node:net';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { routeOf } from '../../src/certificates/routes.js';
 import type { Invocation } from '../../src/command-line/command.js';
 import type { Service } from '../../src/deploy/plan/model.js';
 import { installPackage } from '../../src/deploy/remote/machine.js';
 import { relay } from '../../src/deploy/remote/relay.js';
-import { RemoteShell } from '../../src/deploy/remote/remote-shell.js';
+import { CHUNK_BYTES, RemoteShell } from '../../src/deploy/remote/remote-shell.js';
 import serveScript from '../../src/deploy/remote/scripts/serve.sh?raw';
 import { UnreachableError } from '../../src/deploy/remote/ssh.js';
 import { connect as connectTo } from '../../src/deploy/run/machines.js';
+import { openTunnel } from '../../src/deploy/run/tunnel.js';
 import { Workbench } from '../certificates/workbench.js';
 
 const canUnshare = spawnSync('unshare', ['--map-root-user', '--mount', 'true']).status === 0;
@@ -18,13 +21,17 @@ const canUnshare = spawnSync('unshare', ['--map-root-user', '--mount', 'true']).
 const PROGRAMS = {
   ssh: `printf '%s\\n' "$@" >> "$(dirname "$0")/arguments"
     [[ $* != *down* ]] || { echo $'Host key\\r\\nverification failed.' >&2; exit 255; }
+    [[ $* != *'-- 127.0.0.2 '* ]] || exit 255
+    [[ $* != *127.0.0.2* || ! -e $(dirname "$0")/is-off ]] || { echo 'bash: /dev/tcp/host: No route to host' >&2; exit 1; }
     [[ $* != *verbose* ]] || printf 'debug1: Sending command: %s\\r\\n' "\${!#}" >&2
     if [[ $* = *confirm* ]]; then
       printf 'To log in, visit this page\\r\\n' >&2
       until [ -e "$(dirname "$0")/confirmed" ]; do sleep 0.05; done
     fi
     printf 'Welcome\\nto this machine'
-    exec unshare --map-root-user --mount sh -c 'mount --bind "$1" /run && exec sh -c "$2"' sh "$(mktemp -d -p "$(dirname "$0")")" "\${!#}"`,
+    run=$(mktemp -d "$(dirname "$0")/run.XXXXXX") prepare=true
+    [[ $* != *full-disk* ]] || prepare='mount -t tmpfs -o size=4k full /var/tmp && head -c 4096 /dev/zero > /var/tmp/all'
+    exec unshare --map-root-user --mount sh -c 'mount --bind "$1" /run && eval "$2" && exec sh -c "$3"' sh "$run" "$prepare" "\${!#}"`,
   id: 'echo 1000',
   sudo: `for try in 1 2 3; do
       printf %s "$3" >&2
@@ -114,8 +121,87 @@ describe.skipIf(!canUnshare)('a remote shell', () => {
     expect(existsSync(file)).toBe(true);
   });
 
-  it('relays a connection until the server closes it', async () => {
+  it('works on a machine whose /var/tmp is full, and says that a package does not fit there', async () => {
+    await using shell = await open(['secret'], 'full-disk');
+    await expect(shell.run('echo ran', Buffer.alloc(CHUNK_BYTES + 1))).rejects.toThrow(/\/var\/tmp: free some space/);
+    expect(await shell.run('cat', Buffer.alloc(CHUNK_BYTES))).toHaveLength(CHUNK_BYTES);
+  });
+
+  it('passes an input that is larger than a chunk, and then removes it', async () => {
     await using shell = await open(['secret']);
+    const [size, file] = String(await shell.run('wc -c; echo "$INPUT"', Buffer.alloc(CHUNK_BYTES + 1))).split('\n');
+    await shell.run('true');
+    expect([Number(size), existsSync(file!)]).toEqual([CHUNK_BYTES + 1, false]);
+  });
+
+  describe('with limits of two seconds', () => {
+    const request = (script: string, inputBytes = 0) => `${script.length} ${inputBytes}\n${script}`;
+    /** Nobody reads the output of this session, which has paused the backup. */
+    const serve = () => {
+      bench.write('systemctl', `#!/bin/sh\necho "$@" > ${bench.at('resumed')}\n`);
+      spawnSync('chmod', ['+x', bench.at('systemctl')]);
+      const ssh = spawn('ssh', ['m1', 'bash']);
+      onTestFinished(() => void [ssh.stdin, ssh.stdout].map((each) => each.destroy()));
+      ssh.stdin.write(serveScript.replace(/(?<=_SECONDS=)\d+/g, '2') + request('echo backup > $WORK/paused-unit'));
+      return ssh;
+    };
+
+    it.each([
+      ['a heartbeat', ''],
+      ['the rest of an input', `${request('cat', 1000)}abc`],
+      ['the receiver of an output', request('head -c 8000000 /dev/zero')],
+      ['a command', request('sleep 600')],
+    ])('frees the lock and resumes the backup if it waits in vain for %s', async (_, text) => {
+      const ssh = serve();
+      ssh.stdin.write(text);
+      await once(ssh, 'exit');
+      const run = readdirSync(bench.path).find((name) => name.startsWith('run.'));
+      expect(spawnSync('flock', ['-n', bench.at(`${run}/kontiki-deploy.lock`), 'true']).status).toBe(0);
+      expect(bench.read('resumed')).toBe('start --no-block backup\n');
+    });
+
+    it('lets a slow transfer go on, and a script that has asked for more time', async () => {
+      const ssh = serve();
+      ssh.stdin.write(request('time_limit 60; sleep 2.5; wc -c', 6 * 2 ** 18));
+      for (let i = 0; i < 6; i++) ssh.stdin.write(await sleep(500, Buffer.alloc(2 ** 18)));
+      ssh.stdin.end();
+      expect(Buffer.concat(await ssh.stdout.toArray()).toString()).toMatch(/\n0 8 0\n1572864\n$/);
+    });
+  });
+
+  it('ends a command that exceeds its limit, and says so', async () => {
+    await using shell = await open(['secret']);
+    const pid = bench.at('pid');
+    await expect(shell.run(`time_limit 1; sleep 600 & echo $! > ${pid}; wait`)).rejects.toThrow(/not ended within 1 s/);
+    await expect
+      .poll(() => spawnSync('grep', ['-s', '^State:.S', `/proc/${bench.read('pid').trim()}/status`]).status)
+      .not.toBe(0);
+  });
+
+  it.each([
+    ['listens', true],
+    ['refuses', true],
+    ['is-off', false],
+  ])('tunnels to a member without SSH that %s through another machine: %s', async (state, hasRoute) => {
+    bench.write(state, '');
+    const server = createServer((socket) => socket.resume());
+    await once(server.listen(0, '127.0.0.2').unref(), 'listening');
+    const urls = [1, 2].map((i) => `https://127.0.0.${i}:${(server.address() as AddressInfo).port}`);
+    if (state === 'listens') onTestFinished(() => void server.close());
+    else server.close();
+    const flags = { isSet: () => false, setDefault() {}, text: () => '' };
+    const members = urls.map((url) => ({ clientUrl: url, peerUrl: url }));
+    await using _ = await openTunnel(
+      { flags, host: { stderr: { write() {} } } } as never,
+      { state: { ssh: {}, members } } as never,
+    );
+    expect(urls.map((url) => routeOf(url) !== undefined)).toEqual([true, hasRoute]);
+  });
+
+  it('relays a connection until the server closes it, without cat, which hangs if it is that of uutils', async () => {
+    await using shell = await open(['secret']);
+    bench.write('cat', '#!/bin/sh\nexit 1\n');
+    spawnSync('chmod', ['+x', bench.at('cat')]);
     const server = createServer((socket) => socket.once('data', (data) => socket.end(`${data} back`)));
     const entrance = createServer((socket) =>
       relay(shell.target, socket, '127.0.0.1', (server.address() as AddressInfo).port),

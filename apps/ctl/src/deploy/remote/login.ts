@@ -7,7 +7,7 @@ export interface Login extends AsyncDisposable {
 
 /** Keeps a connection open for tunnels. It needs neither root nor the machine's lock. @throws UnreachableError */
 export async function logIn(target: SshTarget, report: (text: string) => void): Promise<Login> {
-  const ssh = startSsh(target, 'yes', `sh -c 'echo ${READY}; exec cat'`);
+  const ssh = startSsh(target, 'yes', `sh -c 'echo ${READY}; read line'`);
   const endReport = reportSlowLogin(ssh, target.machine, report);
   let [output, errors] = ['', ''];
   ssh.stderr.on('data', (text: string) => {

@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
+import { text } from 'node:stream/consumers';
 import { shellWord } from '@kontiki/diagnosis/shell';
 import { addRoute } from '../../certificates/routes.js';
 import { hostOf, portOf } from '../../formats/member-address.js';
@@ -7,6 +8,7 @@ import relayScript from './scripts/relay.sh?raw';
 import { READY, type SshTarget, startSsh } from './ssh.js';
 
 const ONE_LINE = relayScript.match(/^[^#\n].*/gm)!.join('; ');
+const MAX_CONNECT_SECONDS = 3;
 
 /** Until it is disposed of, connections to this URL go through the machine. */
 export async function openRoute(target: SshTarget, url: string): Promise<Disposable> {
@@ -23,8 +25,7 @@ export async function openRoute(target: SshTarget, url: string): Promise<Disposa
 
 /** Connects a socket to a port that the machine can reach. Hardened SSH servers forbid forwarding, so bash does it. */
 export function relay(target: SshTarget, socket: Socket, host: string, port: number): void {
-  const words = ['bash', '-c', ONE_LINE, 'bash', host, String(port), READY];
-  const ssh = startSsh(target, 'no', words.map(shellWord).join(' '));
+  const ssh = startSsh(target, 'no', relayCommand(host, port));
   let front = '';
   const skipFront = (chunk: Buffer): void => {
     front += chunk.toString('latin1');
@@ -42,4 +43,20 @@ export function relay(target: SshTarget, socket: Socket, host: string, port: num
     });
   // The client reports a broken connection.
   socket.on('error', () => {}).on('close', () => ssh.kill());
+}
+
+function relayCommand(host: string, port: number): string {
+  return ['bash', '-c', ONE_LINE, 'bash', host, String(port), READY].map(shellWord).join(' ');
+}
+
+/**
+ * Whether the URL's host accepts or refuses a connection from the machine. A route to one that does neither would make
+ * it seem to run, because the local end accepts every connection.
+ */
+export async function reaches(target: SshTarget, url: string): Promise<boolean> {
+  if (hostOf(url) === target.machine) return true;
+  const ssh = startSsh(target, 'no', `timeout ${MAX_CONNECT_SECONDS} ${relayCommand(hostOf(url), portOf(url))}`);
+  ssh.stdin.end();
+  const [output, errors] = await Promise.all([text(ssh.stdout), text(ssh.stderr), once(ssh, 'close')]);
+  return output.includes(READY) || /\/dev\/tcp\/.*: Connection refused/.test(errors);
 }

@@ -76,7 +76,8 @@ export class RemoteShell implements AsyncDisposable {
   }
 
   /**
-   * Runs a bash script, which stops at its first failing command. `$WORK` is a private temporary directory.
+   * Runs a bash script, which stops at its first failing command. `$WORK` is a private directory for small files, and
+   * `$INPUT` the file that has the input. After 15 minutes, or what the script passes to `time_limit`, the session ends.
    *
    * @returns its standard output
    * @throws Error with its error output; UnreachableError

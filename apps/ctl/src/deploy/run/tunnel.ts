@@ -12,7 +12,7 @@ import { hostOf, portOf } from '../../formats/member-address.js';
 import { badArguments } from '../../process/exit.js';
 import { endpointUrl } from '../../session/endpoint-url.js';
 import { logIn } from '../remote/login.js';
-import { openRoute } from '../remote/relay.js';
+import { openRoute, reaches } from '../remote/relay.js';
 import { logInToAll } from './machines.js';
 
 /** It includes starting `ssh`, perhaps through a jump host. */
@@ -40,7 +40,7 @@ export async function openTunnel(invocation: Invocation, folder: ClusterFolder):
     for (const { clientUrl, peerUrl } of members) {
       // Another member's machine may still reach one whose SSH server is down.
       const { target } = machines.shells.get(hostOf(clientUrl)) ?? [...machines.shells.values()][0]!;
-      for (const url of [clientUrl, peerUrl]) routes.push(await openRoute(target, url));
+      for (const url of [clientUrl, peerUrl]) if (await reaches(target, url)) routes.push(await openRoute(target, url));
     }
   } catch (error) {
     throw await close().then(() => error);

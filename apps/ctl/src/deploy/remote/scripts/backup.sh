@@ -2,14 +2,15 @@
 # Functions that read the backup service and its files.
 
 # backup_metrics HOST PORT
+# shellcheck disable=SC2016
 backup_metrics() {
-  exec 3<> "/dev/tcp/$1/$2"
-  printf 'GET /metrics HTTP/1.0\r\n\r\n' >&3
-  timeout 10 cat <&3
+  timeout 10 bash -c 'exec 3<> "/dev/tcp/$1/$2" && printf "GET /metrics HTTP/1.0\r\n\r\n" >&3 &&
+    exec dd bs=64K status=none <&3' bash "$1" "$2"
 }
 
 # verify_backup FLAG...: reads all files as the service's user, and prints the verdict.
 verify_backup() {
+  time_limit $((6 * 3600))
   TMPDIR=/var/tmp runuser -u kontiki -- kontikictl backup verify "$@" > "$WORK/verdict" ||
     { cat "$WORK/verdict" >&2; exit 1; }
   cat "$WORK/verdict"

@@ -9,11 +9,12 @@ replace_file() (
 )
 
 # write_root_file PATH BASE64
-write_root_file() { base64 -d <<< "$2" | replace_file "$1"; }
+write_root_file() { printf %s "$2" | base64 -d | replace_file "$1"; }
 
 # write_service_file PATH BASE64: root must not follow a link that the service's user has placed in its own directory.
 write_service_file() {
-  base64 -d <<< "$2" | runuser -u kontiki -- bash -c "$(declare -f replace_file); replace_file \"\$1\"" bash "$1"
+  printf %s "$2" | base64 -d |
+    runuser -u kontiki -- bash -c "$(declare -f replace_file); replace_file \"\$1\"" bash "$1"
 }
 
 service_directory() { install -d -m 700 -o kontiki -g kontiki "$1"; }
@@ -34,12 +35,11 @@ use_config() {
 
 # install_package LOCK_SECONDS: installs the Debian package that is the input.
 install_package() {
-  mv "$WORK/input" "$WORK/kontiki.deb"
-  touch "$WORK/input"
-  cd "$WORK" || exit
+  cd "$(dirname "$INPUT")" || exit
+  mv "$INPUT" kontiki.deb
   # On Ubuntu, needrestart would restart the member without regard for the quorum.
   export DEBIAN_FRONTEND=noninteractive NEEDRESTART_SUSPEND=1
-  apt-get install --yes --quiet --reinstall --allow-downgrades --no-remove \
+  apt-get install --yes --quiet --reinstall --allow-downgrades --no-remove -o Dpkg::Options::=--force-confold \
     -o DPkg::Lock::Timeout="$1" -o APT::Sandbox::User=root ./kontiki.deb < /dev/null >&2
 }
 

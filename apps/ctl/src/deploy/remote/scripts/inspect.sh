@@ -1,6 +1,7 @@
 # shellcheck shell=bash
 # Functions that read what a machine has. They change nothing.
 shopt -s nullglob
+time_limit 120
 
 # answer COMMAND...: prints the command's output as one line of base64, so that one round trip can ask many questions.
 answer() {
@@ -53,7 +54,7 @@ data_directories() {
 
 # The input of the following functions is the start of a Debian package.
 
-package_field() { dpkg-deb --field "$WORK/input" "$1"; }
+package_field() { dpkg-deb --field "$INPUT" "$1"; }
 
 package_name() {
   if ! command -v dpkg-deb > /dev/null; then
@@ -70,7 +71,7 @@ package_change() {
   if dpkg --compare-versions "$(package_field Version)" lt "$(installed_field Version)"; then
     echo downgrade
   elif [ "$(installed_field db:Status-Status)" = installed ] &&
-    [ "$(dpkg-query --control-show kontiki md5sums)" = "$(dpkg-deb --info "$WORK/input" md5sums)" ]; then
+    [ "$(dpkg-query --control-show kontiki md5sums)" = "$(dpkg-deb --info "$INPUT" md5sums)" ]; then
     echo none
   else
     echo install
