@@ -10,6 +10,8 @@ import { manualFiles } from './manual.js';
 import type { Release } from './release.js';
 import { StagingFolder } from './staging-folder.js';
 
+const NEEDRESTART_FILE = 'etc/needrestart/conf.d/kontiki.conf';
+
 export interface DebianOptions {
   /** The folder to write to. */
   readonly output: string;
@@ -40,6 +42,7 @@ export function writeDebianPackage(release: Release, { output, maintainer }: Deb
   for (const [path, content, mode] of files) staging.write(path, content, mode);
   for (const script of ['postinst', 'prerm', 'postrm']) staging.write(`DEBIAN/${script}`, template(script), 0o755);
   staging.write('DEBIAN/control', template('control'));
+  staging.write('DEBIAN/conffiles', `/${NEEDRESTART_FILE}\n`);
   staging.write('DEBIAN/md5sums', sums.join(''));
   const name = `kontiki_${version}_${architecture}.deb`;
   // Debian 11 cannot read zstd, which is Ubuntu's default, and xz takes minutes.
@@ -57,6 +60,7 @@ function contentsOf({ executables, units }: Release): readonly File[] {
   return [
     ...PROGRAMS.map(({ name }): File => [`usr/bin/${name}`, readFileSync(join(executables, name)), 0o755]),
     ...[...units].map(([name, text]): File => [`usr/lib/systemd/system/${name}`, withPaths(text)]),
+    [NEEDRESTART_FILE, readFileSync(join(root, 'deploy', 'debian', 'needrestart.conf'))],
     ...manualFiles().map(([path, content]): File => [`usr/share/kontiki/manual/${path}`, content]),
     ['usr/share/doc/kontiki/copyright', licenses.join('\nThe programs contain the following works of others.\n\n')],
   ];

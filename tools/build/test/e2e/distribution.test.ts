@@ -93,6 +93,7 @@ describe.skipIf(spawnSync('sh', ['-c', 'command -v dpkg && command -v readelf'])
   it("the Debian package has no file of etcd's packages, and everyone can read it", () => {
     const all = entries(sh(`dpkg-deb --contents ${debianPackage('1.0.0')}`));
     expect(all.filter((line) => !line.startsWith('drwxr-xr-x root/root'))).toEqual([
+      '-rw-r--r-- root/root ./etc/needrestart/conf.d/kontiki.conf',
       '-rwxr-xr-x root/root ./usr/bin/kontikictl',
       '-rwxr-xr-x root/root ./usr/bin/kontikid',
       '-rw-r--r-- root/root ./usr/lib/systemd/system/kontiki-backup.service',
@@ -101,6 +102,13 @@ describe.skipIf(spawnSync('sh', ['-c', 'command -v dpkg && command -v readelf'])
       '-rw-r--r-- root/root ./usr/lib/systemd/system/kontikid.service',
       '-rw-r--r-- root/root ./usr/share/doc/kontiki/copyright',
     ]);
+  });
+
+  it('the Debian package keeps needrestart from restarting a member, and leaves its other exceptions', () => {
+    sh(`dpkg-deb --extract ${debianPackage('1.0.0')} .`);
+    const script = `$nrconf{override_rc} = { qr(^dbus) => 0 }; do "./etc/needrestart/conf.d/kontiki.conf";
+      for $unit (@ARGV) { print "$unit " if grep { $unit =~ $_ && !$nrconf{override_rc}{$_} } keys %{$nrconf{override_rc}} }`;
+    expect(sh(`perl -e '${script}' dbus.service kontikid.service ssh.service`)).toBe('dbus.service kontikid.service');
   });
 
   it('both have the manual, and every monitoring file that it names', () => {
