@@ -46,6 +46,35 @@ tests:
         exp_samples:
           - { labels: '{alertname="KontikiMemberDown", cluster="bad"}', value: 1 }
           - { labels: '{alertname="KontikiNoQuorum", cluster="bad"}', value: 1 }
+  - name: read replicas neither make a majority nor prevent one
+    interval: 1m
+    input_series:
+      - { series: 'up{job="kontiki", cluster="bad", instance="b1"}', values: 1+0x30 }
+      - { series: 'up{job="kontiki", cluster="bad", instance="b2"}', values: 0+0x30 }
+      - { series: 'up{job="kontiki", cluster="bad", instance="b3"}', values: 1+0x30 }
+      - { series: 'etcd_server_is_learner{job="kontiki", cluster="bad", instance="b3"}', values: 1+0x30 }
+      - { series: 'up{job="kontiki", cluster="good", instance="g1"}', values: 1+0x30 }
+      - { series: 'up{job="kontiki", cluster="good", instance="g2"}', values: 1+0x2 0+0x28 }
+      - { series: 'etcd_server_is_learner{job="kontiki", cluster="good", instance="g2"}', values: 1+0x2 stale }
+    promql_expr_test:
+      - expr: count by (alertname, cluster) (ALERTS{alertstate="firing", alertname="KontikiNoQuorum"})
+        eval_time: 15m
+        exp_samples:
+          - { labels: '{alertname="KontikiNoQuorum", cluster="bad"}', value: 1 }
+  - name: a cluster with a leader has a quorum, whichever targets are down
+    interval: 1m
+    input_series:
+      - { series: 'up{job="kontiki", cluster="bad", instance="b1"}', values: 1+0x30 }
+      - { series: 'up{job="kontiki", cluster="bad", instance="b2"}', values: 0+0x30 }
+      - { series: 'etcd_server_is_leader{job="kontiki", cluster="bad", instance="b1"}', values: 1+0x2 0+0x28 }
+      - { series: 'up{job="kontiki", cluster="good", instance="g1"}', values: 1+0x30 }
+      - { series: 'up{job="kontiki", cluster="good", instance="g2"}', values: 0+0x30 }
+      - { series: 'etcd_server_is_leader{job="kontiki", cluster="good", instance="g1"}', values: 1+0x30 }
+    promql_expr_test:
+      - expr: count by (alertname, cluster) (ALERTS{alertstate="firing", alertname="KontikiNoQuorum"})
+        eval_time: 15m
+        exp_samples:
+          - { labels: '{alertname="KontikiNoQuorum", cluster="bad"}', value: 1 }
   - name: a member is down for longer than a restart takes
     interval: 1m
     input_series:

@@ -9,11 +9,21 @@ import { hostOf, type MemberUrls, portOf } from '../formats/member-address.js';
 import { DEFAULT_BACKUP_METRICS, DEPLOY_FILE, SCRAPE_FILE } from './names.js';
 
 const HEADING = '# Written by kontikictl, which updates this file until you delete this line.';
+const OWN_PART = '# Make your changes below this line, where kontikictl keeps them.';
+const DEFAULT_OWN_PART = `
+global:
+  scrape_interval: 5s
+  evaluation_interval: 5s
 
-/** A file of that name that the operator has written is left alone. */
+rule_files: [rules.yml, backup-rules.yml]
+`;
+
+/** It keeps the operator's part of the file, and leaves a file alone that the operator has written. */
 export async function writeScrapeConfig(path: string, members: readonly MemberUrls[]): Promise<void> {
   const file = join(path, SCRAPE_FILE);
   const before = existsSync(file) ? await readEditedFile(file) : HEADING;
+  const start = before.indexOf(OWN_PART);
+  const ownPart = start < 0 ? DEFAULT_OWN_PART : before.slice(start + OWN_PART.length);
   const name = basename(resolve(path));
   const targets = (addresses: readonly string[]): string =>
     `static_configs:
@@ -21,12 +31,6 @@ export async function writeScrapeConfig(path: string, members: readonly MemberUr
         labels: { cluster: ${JSON.stringify(name === 'cluster' ? 'main' : name)} }`;
   const text = `${HEADING}
 # It needs the rule files and the subfolder of \`kontikictl cert issue scraper --no-login\` in its directory.
-global:
-  scrape_interval: 5s
-  evaluation_interval: 5s
-
-rule_files: [rules.yml, backup-rules.yml]
-
 scrape_configs:
   - job_name: kontiki
     scheme: https
@@ -34,7 +38,8 @@ scrape_configs:
     ${targets(members.map(({ clientUrl }) => addressOf(hostOf(clientUrl), portOf(clientUrl))))}
   - job_name: kontiki-backup
     ${targets(await backupAddresses(path, members))}
-`;
+
+${OWN_PART}${ownPart}`;
   if (before.includes(HEADING) && before !== text) await replaceFile(file, text);
 }
 

@@ -161,6 +161,16 @@ it("writes the targets for Prometheus when the members change, unless the file i
   expect(bench.read('cluster/prometheus.yml')).toBe('own');
 });
 
+it("keeps the operator's Alertmanager and rule files when the targets for Prometheus change", async () => {
+  await init('--backup-machine m2');
+  const alerting = 'alerting:\n  alertmanagers: [{ static_configs: [{ targets: [alerts:9093] }] }]\n';
+  const edited = bench.read('cluster/prometheus.yml').replace(', backup-rules.yml', '') + alerting;
+  bench.write('cluster/prometheus.yml', edited);
+  const folder = await ClusterFolder.open(bench.at('cluster'));
+  await folder.setMembers(folder.state.members.slice(1));
+  expect(bench.read('cluster/prometheus.yml')).toBe(edited.replace('"10.0.0.1:2379",', ''));
+});
+
 it.each(['m2', 'ann@m2'])(
   'the backup stays on the machine of a dropped member that it names as %s',
   async (machine) => {

@@ -22,6 +22,11 @@ groups:
         expr: |
           max by (cluster) (etcd_server_proposals_committed_total{job="kontiki"})
             - on (cluster) group_right () etcd_server_proposals_applied_total{job="kontiki"}
+      # Learners and read replicas do not vote. A member that is down keeps its last role for a day.
+      - record: instance:kontiki_voter:up
+        expr: |
+          up{job="kontiki"}
+            and (last_over_time(etcd_server_is_learner{job="kontiki"}[1d]) or 0 * up{job="kontiki"}) == 0
       # Service discovery drops a pod that is Pending or deleted, so `up` ends instead of becoming 0. A cluster that has
       # lost all its targets has the value 0 for a day.
       - record: cluster:kontiki_targets:count
@@ -51,12 +56,15 @@ groups:
           description: Their pods are Pending or deleted, or they are missing from the list of targets.
           guide: docs/guides/monitoring.md#missing-members
       - alert: KontikiNoQuorum
-        expr: sum by (cluster) (up{job="kontiki"}) <= count by (cluster) (up{job="kontiki"}) / 2
+        # A leader steps down when it has no quorum, so it disproves what the targets suggest.
+        expr: |
+          sum by (cluster) (instance:kontiki_voter:up) <= count by (cluster) (instance:kontiki_voter:up) / 2
+            and max by (cluster) (etcd_server_is_leader{job="kontiki"} or 0 * up{job="kontiki"}) == 0
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: Cluster {{ $labels.cluster }} has no majority of its members
-          description: Only {{ $value }} members respond. Writes and linearizable reads fail until a majority runs.
+          summary: Cluster {{ $labels.cluster }} has no majority of its voters
+          description: Only {{ $value }} voters respond. Writes and linearizable reads fail until a majority runs.
           guide: docs/guides/lose-the-quorum.md
       - alert: KontikiMemberDown
         expr: up{job="kontiki"} == 0
