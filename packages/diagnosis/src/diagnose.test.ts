@@ -393,3 +393,13 @@ it.each([{}, { sizes: { liveBytes: 1, historyBytes: 99 } }])(
     expect(remedyOf({ all, b: configured({ autoCompaction: false }) })).toContain('auto-compaction');
   },
 );
+
+it('asks for another member beside two voters only if no learner can be promoted', () => {
+  const all = { members: members.map((each) => ({ ...each, isLearner: each.id === 'c' })) };
+  const rules = (c: Change) =>
+    diagnoseWith({ all, c })
+      .findings.map(({ rule }) => rule)
+      .filter((rule) => /learner|voters/.test(rule));
+  expect(rules({ isLearner: true })).toEqual(['learner']);
+  expect(rules({ isLearner: true, isReadReplica: true })).toEqual(['even-voters']);
+});

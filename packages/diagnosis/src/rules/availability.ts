@@ -215,17 +215,21 @@ function* checkServing({ running, hasLeader, health, nowMs }: Cluster): Iterable
 function* checkShape(cluster: Cluster): Iterable<Finding> {
   const { voters, needed, level } = cluster.health;
   if (!cluster.hasList || !cluster.hasLeader || level !== 'good') return;
-  for (const { id, label, isLearner, server } of cluster.running) {
-    if (!isLearner || server.isReadReplica) continue;
+  const learners = cluster.running.filter(({ isLearner, server }) => isLearner && !server.isReadReplica);
+  for (const { id, label } of learners) {
     yield {
       rule: 'learner',
       severity: 'advice',
       summary: `Member ${label} is a learner that has not been promoted`,
-      evidence: ['A learner does not vote, and rejects most requests of clients.'],
+      evidence: [
+        'A learner does not vote, and rejects most requests of clients.',
+        'By default, the leader promotes a learner that kontikictl has added once it has kept up for a minute.',
+      ],
       remedy: [ctlStep('Unless it is meant as a standby, promote it', bestServer(cluster), ['member', 'promote', id])],
     };
   }
-  if (voters % 2 === 1) return;
+  // The promotion of a learner makes the number odd.
+  if (voters % 2 === 1 || learners.length > 0) return;
   yield {
     rule: 'even-voters',
     severity: 'advice',
