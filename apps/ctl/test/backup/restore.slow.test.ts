@@ -4,7 +4,7 @@ import { BackupReader } from '../../src/backup/read/backup-reader.js';
 import { type LogFilter, readLog } from '../../src/backup/read/change-log.js';
 import { readKeys } from '../../src/backup/read/prefix-state.js';
 import { openPoint, type PointOptions } from '../../src/backup/read/restore-point.js';
-import { contentsOf } from './model/cluster-state.js';
+import { contentsOf, emptyState } from './model/cluster-state.js';
 import { BucketPlace } from './model/places.js';
 import { CIPHER, World } from './model/world.js';
 
@@ -141,6 +141,26 @@ describe('a point', () => {
     expect((await world.restore(LATEST)).keys).toBe(contentsOf(cluster.state).keys);
     await expect(world.restore(at(3))).rejects.toThrow('--chain 1 or --chain 3');
     expect((await world.restore({ ...at(3), chain: 1 })).keys).toBe('');
+  });
+
+  it('is offered from the history that was recorded last after a return from a restore, but not after a loss', async () => {
+    const world = await backedUp();
+    const { cluster } = world;
+    const old = cluster.state;
+    const offered = async () => {
+      await world.once();
+      const chain = Number(/--chain (\d+)/.exec(await world.restore(LATEST).then(String, String))![1]);
+      return (await world.restore({ ...LATEST, chain })).keys;
+    };
+    cluster.replace({ ...old, clusterId: old.clusterId + 1n }, 1_000_000_000);
+    cluster.put('discarded', '1');
+    await world.once();
+    cluster.replace(old);
+    cluster.put('kept', '1');
+    const { keys } = contentsOf(cluster.state);
+    expect(await offered()).toBe(keys);
+    cluster.replace(emptyState(old.clusterId));
+    expect(await offered()).toBe(keys);
   });
 
   it('gets revisions beyond those of a cluster that was restored before', async () => {

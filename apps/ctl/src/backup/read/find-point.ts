@@ -118,11 +118,34 @@ function besideOtherHistories(latest: Position, windows: readonly RecoveryWindow
   if (other === undefined) return latest;
   const fact = `Chain ${other.chain} has an earlier history of the cluster, up to ${describeMoment(other.last)}`;
   if (further === undefined) return { ...latest, notes: [...latest.notes, `${fact}; this is chain ${chain}`] };
+  const origin = findReturn(latest.window, earlier, records);
+  if (origin !== undefined && origin.chain < further.chain) {
+    throw new BackupError(
+      'UNKNOWN_POINT',
+      `the cluster seems to have returned from a restore to the data of chain ${origin.chain}. ` +
+        `Ask for --chain ${chain} to get what the backup recorded last, ${describeMoment(latest.window.last)}. ` +
+        `The discarded history, up to ${describeMoment(further.last)}, is --chain ${further.chain}`,
+    );
+  }
   throw new BackupError(
     'UNKNOWN_POINT',
     `the cluster has lost data or was restored: its latest point, in chain ${chain}, has only revision ${latest.revision}. ` +
       `${fact}. Choose one with --chain ${other.chain} or --chain ${chain}`,
   );
+}
+
+/** The earlier window that this one can continue. That is no proof: a cluster that is founded again has the same id. */
+function findReturn(
+  { chain, first }: RecoveryWindow,
+  earlier: readonly RecoveryWindow[],
+  records: readonly IndexRecord[],
+): RecoveryWindow | undefined {
+  const ids = new Map(records.map((record) => [record.chain, record.clusterId]));
+  const origin = earlier.findLast((window) => ids.get(window.chain) === ids.get(chain));
+  if (origin === undefined) return undefined;
+  const { revision, raftIndex } = origin.last;
+  // An emptied cluster continues one that was never written to.
+  return revision > 1 && revision <= first.revision && raftIndex <= first.raftIndex ? origin : undefined;
 }
 
 function covers(record: IndexRecord, point: Point): boolean {
