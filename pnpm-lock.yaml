@@ -195,9 +195,6 @@ importers:
       '@tanstack/virtual-core':
         specifier: 3.22.2
         version: 3.22.2
-      diff:
-        specifier: 'catalog:'
-        version: 10.0.1
       esbuild:
         specifier: 'catalog:'
         version: 0.27.7
@@ -250,6 +247,9 @@ importers:
       cross-spawn:
         specifier: 'catalog:'
         version: 7.1.2
+      diff:
+        specifier: 'catalog:'
+        version: 10.0.1
       dot-properties:
         specifier: 'catalog:'
         version: 1.1.2
@@ -782,6 +782,9 @@ importers:
 
   packages/transfer:
     dependencies:
+      diff:
+        specifier: 'catalog:'
+        version: 10.0.1
       dot-properties:
         specifier: 'catalog:'
         version: 1.1.2

@@ -5,14 +5,22 @@
  * @packageDocumentation
  */
 
-export { type Change, type ComparedPlan, planImport, planRestore, type RestorePlan } from './actions/compare.js';
+export { type Change, type ComparedPlan, countsOf, planImport } from './actions/compare.js';
 export { type DeletePlan, planDelete } from './actions/delete.js';
 export { type Move, planMove } from './actions/move.js';
 export type { ActionOptions, Phase, Plan, Step } from './actions/plan.js';
 export { REQUEST_OVERHEAD_BYTES, readLimits, sizeOf } from './actions/plan.js';
-export { checkPrefixQuotas, orderForRoom } from './actions/prefix-quotas.js';
-export { RateBudget } from './actions/rate-budget.js';
 export { isRefusal, isServerError } from './actions/refusals.js';
+export {
+  type Comparison,
+  compareRestore,
+  type LeaseChoices,
+  type LeftOut,
+  planRestore,
+  type Restore,
+  type RestorePlan,
+  type SavedKey,
+} from './actions/restore.js';
 export type { ChangedKey } from './actions/review.js';
 export { type Report, resumePlan, runPlan } from './actions/run.js';
 export { rangeOf, type Selected, selectedStore } from './actions/selection.js';
@@ -44,12 +52,9 @@ export {
 } from './history/audit.js';
 export {
   type ChangedRevision,
-  CompactedError,
-  changesIn,
-  type KeyChange,
-  type Replay,
   readHistory,
 } from './history/changes.js';
+export { CompactedError, type History, replay } from './history/replay.js';
 export { type Revisions, revisionAt, timeOf, type WrittenTime } from './history/revisions.js';
 export { MAX_FILE_BYTES, MAX_KEYS, MAX_TEXT_BYTES, MAX_YAML_BYTES } from './limits.js';
 export { MESSAGES, type MessageId, messageText, TransferError } from './messages.js';
@@ -61,6 +66,7 @@ export {
 } from './read-file.js';
 export { containsSecret, isSecretName } from './secrets.js';
 export type {
+  KeyChange,
   KeyRange,
   PrefixQuota,
   ReadKeysOptions,
@@ -69,4 +75,5 @@ export type {
   StoredPage,
   StoreLimits,
   Transaction,
+  Watched,
 } from './store.js';

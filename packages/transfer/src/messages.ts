@@ -89,7 +89,11 @@ export const MESSAGES = {
   'transfer.tag': 'line {line}: the tag {name} is not known; put the value in quotes',
   'transfer.textSize': 'a file in {format} may have {max} bytes; split it, or convert it to JSON',
   'transfer.toml': 'line {line}: this is not valid TOML: {reason}; correct it, or choose the format of the file',
-  'transfer.undo.compacted': 'a compaction has removed the earlier values; restore them from a backup',
+  'transfer.history.ended': 'the server has ended the watch before the list of changes was complete; try again',
+  'transfer.history.unproven':
+    'this version of etcd can prove a list of changes complete only to a user who may read all keys; use such a user, or upgrade to etcd 3.4.31, 3.5.13 or later',
+  'transfer.undo.compacted': 'a compaction has removed the earlier values; restore them from a backup or a snapshot',
+  'transfer.undo.future': 'revision {revision} does not exist yet; the cluster is at revision {current}',
   'transfer.undo.tooMany':
     'more than {count} keys or {size} MiB cannot be undone at once; undo the change in the history of each subfolder',
   'transfer.undo.unknown':

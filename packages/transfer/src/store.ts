@@ -74,6 +74,26 @@ export interface StoreLimits {
   readonly mayWrite?: (key: Key) => boolean;
 }
 
+/** What a revision has done with a key. */
+export interface KeyChange {
+  readonly key: Key;
+  readonly revision: number;
+  readonly kind: 'created' | 'changed' | 'deleted';
+  /** Of the value, in bytes. */
+  readonly size: number;
+  /** The first bytes of the value, one character for each. */
+  readonly start: string;
+}
+
+/** A response of a watch, or a part of one. */
+export interface Watched {
+  readonly changes: readonly KeyChange[];
+  /** The revision with which the server has answered a request for progress. */
+  readonly progress?: number;
+  /** The oldest revision that can be read, if the watch has needed an earlier one. */
+  readonly compacted?: number;
+}
+
 /** The cluster. All reads must be linearizable. Methods reject with the errors of their transport, which are passed on. */
 export interface Store {
   limits(): Promise<StoreLimits>;
@@ -89,4 +109,8 @@ export interface Store {
    * @returns the revision after the operations; `undefined` if a condition has failed
    */
   write(transaction: Transaction): Promise<number | undefined>;
+  /** Must watch a range from a revision on, and keep requesting progress, until the caller leaves the loop. */
+  watch(range: KeyRange, first: number, signal?: AbortSignal): AsyncIterable<Watched>;
+  /** Must be false if the server may report progress before it has sent all earlier events. Default: true. */
+  hasExactProgress?(): Promise<boolean>;
 }

@@ -1,9 +1,10 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { planImport, planRestore } from '../src/actions/compare.js';
+import { planImport } from '../src/actions/compare.js';
 import { planDelete } from '../src/actions/delete.js';
 import { planMove } from '../src/actions/move.js';
 import { countOf, type Plan, type Step } from '../src/actions/plan.js';
+import { planRestore } from '../src/actions/restore.js';
 import { type Report, resumePlan, runPlan } from '../src/actions/run.js';
 import type { Key } from '../src/bytes.js';
 import { TransferError } from '../src/messages.js';
@@ -164,7 +165,13 @@ it.each(KINDS)('%s writes only what was confirmed and reports the truth, whateve
           : kind === 'delete'
             ? planDelete(memory, selection)
             : kind === 'restore'
-              ? planRestore(memory, { selection, revision, deletesLater: true, dropsEndedLeases: true })
+              ? planRestore(memory, {
+                  selection,
+                  source: revision,
+                  deletesLater: true,
+                  recreatesLeased: true,
+                  dropsEndedLeases: true,
+                })
               : planMove(memory, { kind, sources: [{ folder: 'a/' }], from: 'a/', to });
       const plan = await planning.catch((error) => void expect(error).toBeInstanceOf(TransferError));
       const confirmed = new Confirmed(kind, to, memory.at(), kind === 'delete' ? new Map() : old);

@@ -92,6 +92,7 @@ export const PACKAGES: Readonly<Record<string, PackageRules>> = {
   transfer: {
     internal: [],
     external: {
+      diff: ['differences.ts'],
       'dot-properties': ['read-properties.ts'],
       papaparse: ['read-csv.ts'],
       'smol-toml': ['parse-toml.ts'],
@@ -187,6 +188,7 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       'cli-table3': ['printers/table.ts'],
       'http-proxy-agent': ['backup/storage/s3-proxy.ts'],
       'https-proxy-agent': ['backup/storage/s3-proxy.ts'],
+      diff: [],
       'dot-properties': [],
       papaparse: [],
       'smol-toml': [],
@@ -214,6 +216,7 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       'backup/write/cluster-source.ts',
       'backup/write/run-on-cluster.ts',
       'backup/into-cluster.ts',
+      'backup/snapshot-keys.ts',
       'backup/locations/open.ts',
       'backup/locations/snapshot-object.ts',
       'keys/writers.ts',
@@ -241,7 +244,6 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       '@preact/signals': [''],
       // For build.mjs.
       esbuild: [],
-      diff: ['values/differences.ts'],
       preact: [''],
       yaml: ['worker/jobs.ts', 'kubernetes/object.ts'],
     },

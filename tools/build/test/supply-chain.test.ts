@@ -34,7 +34,7 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
     ...['@lezer/yaml', '@marijn/find-cluster-break', 'crelt', 'style-mod', 'w3c-keyname'],
   ],
   'apps/ctl': [
-    ...['cli-progress', 'cli-table3'],
+    ...['cli-progress', 'cli-table3', 'diff'],
     // The display width of text in a terminal.
     ...['@colors/colors', 'ansi-regex', 'emoji-regex', 'is-fullwidth-code-point', 'string-width', 'strip-ansi'],
     ...PARSERS,

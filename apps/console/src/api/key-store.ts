@@ -1,10 +1,13 @@
-import { CompactedError, endOfPrefix, fromBytes, type Key, type Replay, toBytes } from '@kontiki/transfer';
+import { endOfPrefix, fromBytes, type Key } from '@kontiki/transfer';
 import { type ReadonlySignal, signal } from '@preact/signals';
 import { Code, type Gateway, GatewayError } from './gateway.js';
 import { grantLease, revokeLease } from './leases.js';
 import { decodeRange, type KeyValue, type Range } from './range-response.js';
 import { Rights } from './rights.js';
 import { transact } from './transfer-store.js';
+import { decodeWatch, type KeyEvent, PROGRESS_REQUEST, type WatchBody, watchRequest } from './watch-messages.js';
+
+export type { KeyEvent };
 
 export interface RangeOptions {
   /** Default: the current one. */
@@ -58,11 +61,6 @@ export interface ListPage {
   readonly searched: number;
   /** Where the next page begins; `undefined` after the last one. */
   readonly next: Key | undefined;
-}
-
-export interface KeyEvent {
-  readonly type: 'put' | 'delete';
-  readonly kv: KeyValue;
 }
 
 /** It takes place only if the key still has `expected` as its modification revision; 0 if it does not exist. */
@@ -187,49 +185,23 @@ export class KeyStore {
     signal: AbortSignal,
     onSynced?: () => void,
   ): AsyncGenerator<readonly KeyEvent[], void> {
-    const range = { key: btoa(from || '\0'), ...(end !== '' && { range_end: btoa(end) }) };
-    // In fragments: the history of a large value would otherwise be one message, which is parsed in one task.
-    const request = { create_request: { ...range, start_revision: String(revision), fragment: true } };
     // A member answers a progress request only when it has sent the whole history. Only a WebSocket can repeat it.
     let isSynced = false;
-    const poll = onSynced && (() => (isSynced ? undefined : { progress_request: {} }));
-    for await (const response of this.#gateway.stream<WatchBody>('watch', request, signal, poll)) {
-      const { canceled, cancel_reason: reason, compact_revision: compacted, events = [] } = response;
-      if (compacted !== undefined)
-        throw new GatewayError(Code.OutOfRange, `revisions before ${compacted} are compacted`);
-      if (canceled) throw new GatewayError(Code.PermissionDenied, reason ?? 'the server ended the watch');
-      if (response.watch_id === '-1') {
+    const poll = onSynced && (() => (isSynced ? undefined : PROGRESS_REQUEST));
+    for await (const response of this.#gateway.stream<WatchBody>(
+      'watch',
+      watchRequest(from, end, revision),
+      signal,
+      poll,
+    )) {
+      const { events, progress, compacted } = decodeWatch(response);
+      if (compacted > 0) throw new GatewayError(Code.OutOfRange, `revisions before ${compacted} are compacted`);
+      if (progress > 0) {
         isSynced = true;
         onSynced?.();
       }
-      if (events.length === 0) continue;
-      yield events.map(({ type, kv }) => ({ type: type === 'DELETE' ? 'delete' : 'put', kv: keyValueOf(kv) }));
+      if (events.length > 0) yield events;
     }
-  }
-
-  /** Reads earlier changes, without their values, until the signal aborts. */
-  replay(signal: AbortSignal): Replay {
-    const gateway = this.#gateway;
-    return async function* ({ from, end }, { first, last }) {
-      const range = { key: btoa(from || '\0'), range_end: btoa(end) };
-      const request = { create_request: { ...range, start_revision: String(first), fragment: true } };
-      const poll = (): object => ({ progress_request: {} });
-      for await (const response of gateway.exchange<WatchBody>('watch', request, signal, poll)) {
-        const { canceled, cancel_reason: reason, compact_revision: compacted, events = [] } = response;
-        if (compacted !== undefined) throw new CompactedError(Number(compacted));
-        if (canceled) throw new GatewayError(Code.PermissionDenied, reason ?? 'the server ended the watch');
-        if (response.watch_id === '-1' && Number(response.header?.revision) >= last) return;
-        yield events.map(({ type, kv }) => ({
-          key: atob(kv.key ?? ''),
-          revision: Number(kv.mod_revision),
-          kind: type === 'DELETE' ? 'deleted' : kv.version === '1' ? 'created' : 'changed',
-          size: atob(kv.value ?? '').length,
-          start: '',
-        }));
-      }
-      signal.throwIfAborted();
-      throw new GatewayError(Code.Unavailable, 'the server ended the watch');
-    };
   }
 
   async #range(range: object, { revision = 0, limit = 0, keysOnly = false, signal }: RangeOptions): Promise<Range> {
@@ -281,33 +253,4 @@ interface ListBody extends Pick<ListPage, 'searched'> {
     readonly count?: number;
   })[];
   readonly next?: string;
-}
-
-interface KeyValueBody {
-  readonly key?: string;
-  readonly value?: string;
-  readonly create_revision?: string;
-  readonly mod_revision?: string;
-  readonly version?: string;
-  readonly lease?: string;
-}
-
-interface WatchBody {
-  readonly header?: { readonly revision?: string };
-  readonly watch_id?: string;
-  readonly canceled?: boolean;
-  readonly cancel_reason?: string;
-  readonly compact_revision?: string;
-  readonly events?: readonly { readonly type?: 'DELETE'; readonly kv: KeyValueBody }[];
-}
-
-function keyValueOf({ key = '', value = '', lease, ...revisions }: KeyValueBody): KeyValue {
-  return {
-    key: atob(key),
-    value: toBytes(atob(value)),
-    createRevision: Number(revisions.create_revision ?? 0),
-    modRevision: Number(revisions.mod_revision ?? 0),
-    version: Number(revisions.version ?? 0),
-    lease: lease === undefined ? '' : BigInt.asUintN(64, BigInt(lease)).toString(16),
-  };
 }

@@ -5,6 +5,7 @@ import { fieldsOf } from './protobuf.js';
 import { readQuotas } from './quotas.js';
 import { decodeRange, type KeyValue } from './range-response.js';
 import type { Rights } from './rights.js';
+import { decodeWatch, PROGRESS_REQUEST, type WatchBody, watchRequest } from './watch-messages.js';
 
 interface StatusBody {
   readonly dbSizeInUse?: string;
@@ -66,6 +67,17 @@ export function transferStore(gateway: Gateway, rights: Rights, serializable = f
       return (await gateway.call<{ readonly TTL?: string }>('lease/timetolive', request, timeout())).TTL !== '-1';
     },
     write: (transaction) => transact(gateway, transaction),
+    async *watch({ from, end }, first, signal = new AbortController().signal) {
+      const request = watchRequest(from, end, first);
+      for await (const response of gateway.exchange<WatchBody>('watch', request, signal, () => PROGRESS_REQUEST)) {
+        const { events, ...revisions } = decodeWatch(response);
+        const changes = events.map(({ type, kv: { key, modRevision, version, value } }) => {
+          const kind = type === 'delete' ? 'deleted' : version === 1 ? 'created' : 'changed';
+          return { key, revision: modRevision, kind, size: value.length, start: '' } as const;
+        });
+        yield { changes, ...revisions };
+      }
+    },
   };
 }
 

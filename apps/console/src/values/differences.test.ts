@@ -1,6 +1,7 @@
+import { diffLines, hunksOf } from '@kontiki/transfer/differences';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { diffLines, diffPages, hunksOf } from './differences.js';
+import { diffPages } from './differences.js';
 import { merge } from './merge.js';
 import { lineEndOf, mergedText } from './merge-parts.js';
 

@@ -1,4 +1,4 @@
-import { type Hunk, hunksOf } from './differences.js';
+import { type Hunk, hunksOf } from '@kontiki/transfer/differences';
 import { lineEndOf, type MergePart } from './merge-parts.js';
 
 /**

@@ -1,86 +1,89 @@
+/*
+ * Puts keys of a backup back into a running cluster. The user sees a dry run at one revision of the cluster. A key is written
+ * only if nobody has touched it since, so the same command can be run again after an interruption.
+ */
 import { createHash } from 'node:crypto';
 import { toLatin1 } from '@kontiki/std';
-import { systemClock } from '@kontiki/std/node';
-import type { PrefixQuota } from '@kontiki/transfer';
-import { Exit, ExitCode } from '../process/exit.js';
-import { withRateDelay } from '../session/bulk-writes.js';
-import { failedWith } from '../session/error-kinds.js';
-import type { Session } from '../session/session.js';
+import {
+  type Comparison,
+  compareRestore,
+  type Key,
+  planRestore,
+  type Restore,
+  type RestorePlan,
+  type Store,
+} from '@kontiki/transfer';
 import { type KeySelector, outermost } from './read/key-selection.js';
-import { type KeyState, readKeys } from './read/prefix-state.js';
+import { readKeys, savedKeysOf } from './read/prefix-state.js';
 import type { RestorePoint } from './read/restore-point.js';
-import { findTouchedKeys } from './touched-keys.js';
-import type { UndoOptions } from './undo.js';
-import { applyUndo, type EndedLeases, planUndo, type UndoPlan } from './undo.js';
 
-/** For a lease of format 1 that had ended before its TTL could be asked for. */
-const DEFAULT_TTL_SECONDS = 60;
+/** What becomes of a key whose lease has ended: it is left out, its lease is granted again, or it gets none. */
+export type EndedLeases = 'skip' | 'grant' | 'detach';
 
-export interface KeyRestoreOptions extends UndoOptions {
-  readonly session: Session;
-  readonly limits: { readonly timeoutMs: number };
+export interface KeyRestoreOptions {
+  readonly selectors: readonly KeySelector[];
+  readonly endedLeases: EndedLeases;
+  readonly recreatesLeased: boolean;
+  grantLease(id: string): Promise<void>;
+  readonly clusterId: bigint;
+  /** Of the cluster, at the dry run. */
+  readonly revision: number;
+  /** The one that the dry run has printed, if the user gives it. */
+  readonly planId?: string;
 }
 
-/** What would put the selected keys of a running cluster back to a point of a backup. */
 export interface KeyRestore {
-  readonly plan: UndoPlan;
+  /** What the dry run shows. */
+  readonly shown: Comparison;
   /** Differs between any two runs that would write something different. */
   readonly planId: string;
-  /** The TTL in seconds with which an ended lease is granted again. */
-  ttlOf(id: bigint): number;
-  /** Writes the plan. @returns the keys that were changed meanwhile, and are left as they are */
-  apply(
-    quotas: readonly PrefixQuota[],
-    onProgress: (done: number, total: number) => void,
-  ): ReturnType<typeof applyUndo>;
+  /** Checks that it could be written. */
+  check(): Promise<unknown>;
+  /** Plans what is left of it. `changedSince` also has the keys that the dry run has found equal. */
+  plan(): Promise<RestorePlan>;
 }
 
-/** @param revision  the revision of the cluster that is compared with the point, or 0 for the latest */
-export async function planKeyRestore(
+/** Compares the selected keys of a point with the cluster. @throws BackupError, TransferError, or the errors of the store */
+export async function compareWithPoint(
+  store: Store,
   point: RestorePoint,
   options: KeyRestoreOptions,
-  revision: number,
 ): Promise<KeyRestore> {
-  const { session, limits, selectors, endedLeases } = options;
-  const wanted = await readKeys(point, selectors);
-  const plan = await planUndo(options, wanted, revision).catch((error: Error) => {
-    if (!failedWith(error, 'Compacted', 'FutureRev')) throw error;
-    throw new Exit(ExitCode.Error, `${error.message}: repeat the dry run, without --plan and --apply`, {
-      cause: error,
-    });
-  });
-  const ttlOf = (id: bigint): number => point.leases.get(id) ?? DEFAULT_TTL_SECONDS;
+  const { selectors, endedLeases, recreatesLeased, clusterId, revision } = options;
+  const source = savedKeysOf(await readKeys(point, selectors)).toSorted((a, b) => (a.key < b.key ? -1 : 1));
+  const selection = outermost(selectors).map(({ key, isPrefix }) =>
+    isPrefix ? { folder: toLatin1(key) } : { key: toLatin1(key) },
+  );
+  const inputs = createHash('sha256').update(`${clusterId} ${revision} ${endedLeases} ${recreatesLeased}`);
+  inputs.update(
+    selection
+      .map((entry) => JSON.stringify(entry))
+      .sort()
+      .join(),
+  );
+  for (const { key, value, lease } of source) inputs.update(JSON.stringify([key, value, lease]));
+  const idOf = (leftOut: readonly Key[]): string =>
+    inputs.copy().update(JSON.stringify(leftOut)).digest('hex').slice(0, 8);
+  // If the dry run has left out no key, a lease that exists now and did not then was granted by an interrupted run.
+  const continuesGrants = endedLeases === 'grant' && options.planId === idOf([]);
+  const restore: Restore = {
+    selection,
+    source,
+    deletesLater: true,
+    recreatesLeased: recreatesLeased || continuesGrants,
+    dropsEndedLeases: endedLeases === 'detach',
+    grantLease: endedLeases === 'grant' ? options.grantLease : undefined,
+  };
+  const shown = await compareRestore(store, restore, { revision });
   return {
-    plan,
-    planId: identifyPlan(selectors, wanted, endedLeases, plan),
-    ttlOf,
-    apply(quotas, onProgress) {
-      const touchedKeys = findTouchedKeys.bind(undefined, session, systemClock);
-      const writing = { ...options, quotas, limits: withRateDelay(limits, quotas) };
-      return applyUndo({ ...writing, ttlOf, touchedKeys, onProgress }, wanted, plan);
+    shown,
+    planId: idOf(endedLeases !== 'grant' ? shown.expired : restore.recreatesLeased ? [] : shown.leased),
+    check: () => planRestore(store, restore),
+    async plan() {
+      const plan = await planRestore(store, { ...restore, seenAt: revision });
+      const known = new Set([...shown.leased, ...shown.expired, ...plan.changedSince]);
+      const released = restore.recreatesLeased ? [] : plan.leased.filter((key) => !known.has(key));
+      return { ...plan, changedSince: [...plan.changedSince, ...released] };
     },
   };
-}
-
-/** A checksum of all that a plan is made from. */
-function identifyPlan(
-  selectors: readonly KeySelector[],
-  wanted: ReadonlyMap<string, KeyState>,
-  endedLeases: EndedLeases,
-  { clusterId, revision, differences }: UndoPlan,
-): string {
-  const hash = createHash('sha256');
-  const add = (...fields: readonly unknown[]): void => void hash.update(JSON.stringify(fields.map(String)));
-  add(
-    clusterId,
-    revision,
-    endedLeases,
-    ...outermost(selectors)
-      .map(({ key, isPrefix }) => `${isPrefix} ${toLatin1(key)}`)
-      .sort(),
-  );
-  for (const key of [...wanted.keys()].sort()) add(key, wanted.get(key)!.value, wanted.get(key)!.lease);
-  // An interrupted run may have granted them.
-  if (endedLeases !== 'grant') add(...differences.flatMap(({ endedLease }) => endedLease ?? []));
-  return hash.digest('hex').slice(0, 8);
 }

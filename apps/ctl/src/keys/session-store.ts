@@ -1,8 +1,10 @@
 import { type DeepPartial, type kv, rpc } from '@kontiki/proto';
 import { fromLatin1, toLatin1 } from '@kontiki/std';
 import type { Store, StoredKey, Transaction } from '@kontiki/transfer';
+import { leaseHexOf, leaseIdOf } from '../formats/lease-hex.js';
 import { listQuotas, withRateDelay } from '../session/bulk-writes.js';
 import { failedWith } from '../session/error-kinds.js';
+import { historyOf } from '../session/replay.js';
 import type { Session } from '../session/session.js';
 
 const { range, txn } = rpc.KVDefinition.methods;
@@ -13,11 +15,13 @@ export interface StoreOptions {
   readonly maxRequestBytes: number;
 }
 
-/** The cluster of a session, for import and export. Its methods throw CallError. */
+/** The cluster of a session, for the actions on many keys. Its methods throw CallError. */
 export function storeOf(session: Session, { limited, maxRequestBytes }: StoreOptions): Store {
   const { settings } = session;
   let forWrites = limited;
   return {
+    ...historyOf(session, limited),
+
     async limits() {
       // Older releases of etcd tell their status to root only, and no release tells its limits.
       const [status, auth, quotas] = await Promise.all([
@@ -81,16 +85,11 @@ function requestOf(operation: Transaction['operations'][number]): DeepPartial<rp
   return { request: { $case: 'requestPut', value: put } };
 }
 
-function leaseIdOf(hex = ''): bigint {
-  return BigInt.asIntN(64, BigInt(`0x0${hex}`));
-}
-
 function unlessRefused(error: Error): undefined {
   if (!failedWith(error, 'PermissionDenied', 'unimplemented')) throw error;
   return undefined;
 }
 
 function storedKeyOf({ key, value, createRevision, modRevision, lease }: kv.KeyValue): StoredKey {
-  const id = lease === 0n ? '' : BigInt.asUintN(64, lease).toString(16);
-  return { key: toLatin1(key), value: toLatin1(value), createRevision, modRevision, lease: id };
+  return { key: toLatin1(key), value: toLatin1(value), createRevision, modRevision, lease: leaseHexOf(lease) };
 }

@@ -8,7 +8,7 @@ const MAX_NAMED_KEYS = 100;
 export function printReport(
   report: Report,
   { stdout, stderr }: Pick<Host, 'stdout' | 'stderr'>,
-  action: 'import' | 'restore' = 'import',
+  action: 'import' | 'restore' | 'undo' = 'import',
 ): void {
   const { ending, done, total, unknown, changed, changedSince } = report;
   const list = (title: string, keys: readonly Key[]): void => {
@@ -18,7 +18,11 @@ export function printReport(
   };
   list(
     'Keys that another client has changed meanwhile, and that are left as they are',
-    changed.flatMap(({ key, reason }) => (reason === 'unknown' ? [] : [key])),
+    changed.flatMap(({ key, reason }) => (reason === 'unknown' || reason === 'needed' ? [] : [key])),
+  );
+  list(
+    'Keys that are kept, because they may hold the value of a key that has not come back',
+    changed.flatMap(({ key, reason }) => (reason === 'needed' ? [key] : [])),
   );
   list(
     'Keys that another client has changed, and of which it is not known whether they were written before',
@@ -40,4 +44,14 @@ export function printReport(
   throw new Exit(ending === 'stopped' ? ExitCode.Interrupted : ExitCode.Error, `${cause}\n${state}`, {
     cause: report.error,
   });
+}
+
+/** @throws Exit if a restore has left out keys because of their size */
+export function checkNoneTooLarge(keys: readonly Key[]): void {
+  if (keys.length === 0) return;
+  throw new Exit(
+    ExitCode.Error,
+    `not restored, because a request has no room for the value and its check for conflicts: ${keys.map(showKey).join(', ')}. ` +
+      'Raise --max-request-bytes of the members, and repeat the command',
+  );
 }

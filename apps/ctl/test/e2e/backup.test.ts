@@ -267,8 +267,10 @@ describe.skipIf(findKontiki() === undefined)('with a member', () => {
     const undo = ['backup', 'restore', '--from=undo', `--at=${mistake - 1}`, '--prefix=app/', '--into-cluster'];
     const plan = await succeeds(run(...undo));
     expect(plan).toContain('11 to create, 1 to change, 1 to delete, 1 to skip, 88 equal');
-    expect(plan).toContain(`skip    app/leased  (its lease ${id!.replace(/^0+/, '')} has ended)`);
-    const apply = [...undo, '--ended-leases=grant', ...(/--apply \d+/.exec(plan)?.[0].split(' ') ?? [])];
+    expect(plan).toContain('skip    app/leased  (its lease has ended)');
+    expect(plan).toMatch(/^change {2}app\/2 .*\n {2}- wrong\n {2}\+ value 2\ndelete {2}app\/new\ncreate/);
+    const granting = [...undo, '--ended-leases=grant'];
+    const apply = [...granting, .../--plan .*/.exec(await succeeds(run(...granting)))![0].split(' ')];
     await client.put('app/11', 'meanwhile');
     for (const _ of ['first', 'repeated']) {
       const outcome = await run(...apply);
@@ -282,7 +284,7 @@ describe.skipIf(findKontiki() === undefined)('with a member', () => {
       stderr: expect.stringContaining('a lease has ended'),
     });
     expect(await succeeds(run(...undo))).toMatch(
-      /^change {2}app\/11 .*\n.*0 to create, 1 to change, 0 to delete, 0 to skip/,
+      /^change {2}app\/11 .*\n {2}- meanwhile\n.*\n.*0 to create, 1 to change, 0 to delete, 0 to skip/,
     );
     expect(await succeeds(run('get', 'other'))).toContain('stays');
     expect(await succeeds(run('lease', 'timetolive', id!, '--keys'))).toMatch(/TTL\(700s\).*app\/leased/);

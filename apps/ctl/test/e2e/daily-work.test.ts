@@ -99,7 +99,7 @@ describe('kv', () => {
     await ctl('put dry/b 2');
     const stdin = 'dry: {a: one, b: 2, c: 3}';
     expect((await ctl('kv import - --dry-run', { stdin })).stdout).toBe(
-      '~ dry/a\n  - 1\n  + one\n= dry/b\n  = 2\n+ dry/c\n  + 3\n1 new, 1 changed, 1 equal\nNothing was written: this is a dry run\n',
+      '~ dry/a\n  - 1\n  + one\n+ dry/c\n  + 3\n= dry/b\n  = 2\n1 new, 1 changed, 1 equal\nNothing was written: this is a dry run\n',
     );
     expect(await stored('dry/a')).toBe('1');
     await ctl('kv import -', { stdin });
@@ -176,9 +176,7 @@ describe('edit and diff', () => {
       editor((text) => `${text}80\r\n`),
     );
     expect(await stored('ini')).toBe('[main]\r\nport=8080');
-    expect((await ctl(`diff ${before}`)).stdout).toBe(
-      '~ ini\n  - [main]\r\n  - port=80\n  + [main]\r\n  + port=8080\n',
-    );
+    expect((await ctl(`diff ${before}`)).stdout).toBe('~ ini\n    [main]\r\n  - port=80\n  + port=8080\n');
   });
 
   it('says how to choose another editor if it cannot be started', async () => {
@@ -307,9 +305,7 @@ describe('history and kv restore', () => {
       expect.stringContaining('--audit-log'),
     ]);
     const deleted = Number.parseInt(listed.stdout, 10);
-    expect((await ctl(`kv restore --prefix shop/ --rev ${deleted}`, TERMINAL)).stderr).toContain(
-      `--rev ${deleted - 1}`,
-    );
+    expect((await ctl(`kv restore --prefix shop/ --rev ${deleted}`, TERMINAL)).stderr).toContain('kv undo');
     const restore = `kv restore --prefix shop/ --rev ${deleted - 1}`;
     expect([(await ctl(restore)).stdout, await stored('shop/colour')]).toEqual([
       expect.stringMatching(/^\+ shop.colour\n.*--apply\n$/s),
@@ -328,7 +324,7 @@ describe('history and kv restore', () => {
     ).toHaveLength(1500);
   });
 
-  it('advise an earlier revision only if it undoes the last change of the keys', async () => {
+  it('say what to do if there is nothing to restore', async () => {
     for (const line of ['put tint/a blue', 'put tint/a green']) await ctl(line);
     const green = await revisionOf('history tint/a');
     const hint = async (args: string): Promise<string> => {
@@ -336,13 +332,9 @@ describe('history and kv restore', () => {
       expect([code, stdout]).toEqual([0, expect.stringContaining('nothing to write')]);
       return stderr;
     };
-    expect(await hint(`tint/a --rev ${green}`)).toContain(`--rev ${green - 1}`);
+    expect(await hint(`tint/a --rev ${green}`)).toContain('kv undo');
     await ctl('del tint/a');
     expect(await hint(`tint/ --rev ${green}`)).toMatch(/^(?!.*--rev).*add --prefix/s);
-    expect(await hint(`tnit/ --prefix --rev ${green}`)).not.toContain('--rev');
-    await ctl(`kv restore tint/ --prefix --rev ${green} --apply`);
-    expect(await stored('tint/a')).toBe('green');
-    expect(await hint(`tint/ --prefix --rev ${green}`)).not.toContain('--rev');
   });
 
   it('list every key of a large revision', async () => {
@@ -396,7 +388,7 @@ describe('history and kv restore', () => {
     expect([old, end]).toEqual(['PUT     kept  "old"', expect.stringContaining(`begins at revision ${compacted}`)]);
     expect(await ctl(`kv restore kept --rev ${compacted - 1}`)).toMatchObject({
       code: 1,
-      stderr: expect.stringMatching(`compacted.*begins at revision ${compacted}.*--into-cluster`),
+      stderr: expect.stringMatching(`compacted.*begins at revision ${compacted}\n.*--snapshot.*--into-cluster`),
     });
     await ctl(`kv restore kept --apply ${/--rev \d+/.exec(remedy!)![0]}`);
     expect(await stored('kept')).toBe('old');

@@ -91,7 +91,7 @@ it('an import that would exceed a quota writes nothing, and imports and restores
 
   await rig.shell(`kontikictl backup run --once --to ${rig.directory}/backups`);
   await ctl('del a/k1 --prefix');
-  await ctl('quota set a/ --max-writes 30');
+  await ctl('quota set a/ --max-writes 13');
   const restore = `kontikictl backup restore --from ${rig.directory}/backups --prefix a/ --into-cluster`;
   await rig.shell(`${restore} ${/--plan .*/.exec(await rig.shell(`${restore} --at latest`))![0]}`);
   const revisions = (await ctl('get a/k1 --prefix -w json')).match(/"mod_revision":\d+/g);

@@ -73,7 +73,7 @@ it('compares many keys in one request, and keeps the values for the preview', as
   const { counts, changes } = await planImport(store, entriesOf(2000));
   expect(store.requests).toBe(16);
   expect(counts).toEqual({ new: 1998, changed: 1, equal: 1, deleted: 0 });
-  expect(changes[1]).toMatchObject({ before: { start: toUtf8('€'.repeat(1365)), length: 6000 } });
+  expect(changes[1]).toMatchObject({ before: { value: toUtf8('€'.repeat(2000)), length: 6000 } });
 });
 
 it('names a value that is too large, and an import that is, before it writes', async () => {

@@ -1,10 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import { MemoryStore } from '../testing/memory-store.js';
-import { planImport, planRestore, type RestorePlan } from './compare.js';
+import { planImport } from './compare.js';
+import { planRestore, type RestorePlan } from './restore.js';
 import { resumePlan, runPlan } from './run.js';
 import { planUndo } from './undo.js';
 
-const RESTORE = { selection: [{ key: 'k' }], revision: 2, deletesLater: false, dropsEndedLeases: false };
+const RESTORE = {
+  selection: [{ key: 'k' }],
+  source: 2,
+  recreatesLeased: true,
+  deletesLater: false,
+  dropsEndedLeases: false,
+};
 
 /** Revision 2 puts `old`, and revision 3 changes the key. The lease `ended` ends after that. */
 function changed(then: string, now: string, value = 'new'): MemoryStore {

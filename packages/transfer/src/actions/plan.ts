@@ -31,6 +31,12 @@ export interface Step {
   readonly range?: { readonly end: Key; readonly count: number; readonly revision: number };
   /** The key that the value is taken from, with its modification revision. */
   readonly source?: { readonly key: Key; readonly expected: number; readonly isRemoved: boolean };
+  /** Its lease has ended, and is granted again by {@link Plan.grantLease}. */
+  readonly grantsLease?: boolean;
+  /** The keys of earlier steps. It is taken only after all of them, or together with them. */
+  readonly needs?: readonly Key[];
+  /** The server has accepted its size, which is near the limit. */
+  readonly isTried?: boolean;
   /** The user knows that others change the key, and wants the step taken with whatever the key has by then. */
   readonly isAccepted?: boolean;
   /** The step was in a request whose outcome is unknown. */
@@ -59,6 +65,7 @@ export interface Plan {
   readonly folders: readonly Key[];
   /** The step that would take such a key along; `undefined` if the key was there before, and needed none. */
   readonly stepFor?: (added: Key) => Step | undefined;
+  readonly grantLease?: (id: string) => Promise<void>;
 }
 
 export type Phase = 'comparing' | 'checking' | 'writing' | 'verifying';
@@ -94,7 +101,7 @@ export function planOf(
     const written = range !== undefined ? [] : source?.isRemoved ? [key, source.key] : [key];
     const forbidden = written.find((each) => limits.mayWrite?.(each) === false);
     if (forbidden !== undefined) throw new TransferError('transfer.action.forbidden', { key: nameOf(forbidden) });
-    if (sizeOf(step) + REQUEST_OVERHEAD_BYTES > limits.maxRequestBytes || opsOf(step) > limits.maxTxnOps)
+    if ((isOversized(step, limits) && !step.isTried) || opsOf(step) > limits.maxTxnOps)
       throw new TransferError('transfer.action.tooLarge', { key: nameOf(key) });
     if (value !== undefined) bytes += key.length + value.length + WRITE_OVERHEAD_BYTES;
   }
@@ -156,6 +163,11 @@ export function batchesOf<Item extends Sized>(steps: readonly Item[], limits: Li
 export function sizeOf({ key, value = '', lease, range, source }: Sized): number {
   const own = 2 * (key.length + (range?.end.length ?? 0)) + value.length + WRITE_OVERHEAD_BYTES;
   return own + (lease ? LEASE_OVERHEAD_BYTES : 0) + (source ? 2 * source.key.length + WRITE_OVERHEAD_BYTES : 0);
+}
+
+/** Whether the server may refuse a step because of its size. */
+export function isOversized(step: Sized, { maxRequestBytes }: Limits): boolean {
+  return sizeOf(step) + REQUEST_OVERHEAD_BYTES > maxRequestBytes;
 }
 
 function opsOf(step: Sized): number {

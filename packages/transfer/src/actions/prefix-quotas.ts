@@ -10,6 +10,7 @@ interface Write {
   /** The value that is replaced or deleted; absent for a new key, and in plans that only delete. */
   readonly before?: { readonly length: number };
   readonly source?: { readonly key: Key; readonly isRemoved: boolean };
+  readonly needs?: readonly Key[];
 }
 
 /** Refuses writes that together would grow a prefix beyond its quota, so that none of them is made. @throws TransferError */
@@ -33,7 +34,9 @@ export function orderForRoom<Item extends Write>(
   return [...freeing, ...others];
 }
 
-export function freesRoom({ value, before }: Write): boolean {
+/** Whether a write frees room, and may be taken before the others. */
+export function freesRoom({ value, before, needs = [] }: Write): boolean {
+  if (needs.length > 0) return false;
   return value === undefined || value.length < (before?.length ?? 0);
 }
 

@@ -11,10 +11,11 @@ export interface ChangedKey {
    * - `modified`, `deleted`, `added`: what somebody else has done with the key
    * - `taken`: its new name exists
    * - `leaseEnded`: the lease that it was to get
+   * - `needed`: it may hold the value of a key that has not come back
    * - `busy`: it has changed again before each attempt
    * - `unknown`: a request without a response may have taken its step before the key changed
    */
-  readonly reason: 'modified' | 'deleted' | 'added' | 'taken' | 'leaseEnded' | 'busy' | 'unknown';
+  readonly reason: 'modified' | 'deleted' | 'added' | 'taken' | 'leaseEnded' | 'needed' | 'busy' | 'unknown';
   /** Whether the action can go on with it. */
   readonly canInclude: boolean;
   readonly step: Step;
@@ -63,7 +64,7 @@ export async function review(
         continue;
       }
       // The lease of a source ends with the source.
-      const lease = step.source === undefined ? leaseToPut(step) : '';
+      const lease = step.source === undefined && !step.grantsLease ? leaseToPut(step) : '';
       if (lease && !isAlive.has(lease)) isAlive.set(lease, await store.hasLease(lease));
       if (step.range !== undefined) await reviewRange(store, step, result, options);
       else if (lease && !isAlive.get(lease))

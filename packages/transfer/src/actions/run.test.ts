@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { exportKeys } from '../export.js';
 import { MemoryStore } from '../testing/memory-store.js';
-import { planImport, planRestore } from './compare.js';
+import { planImport } from './compare.js';
 import { planDelete } from './delete.js';
 import { type Move, planMove } from './move.js';
 import { isRefusal } from './refusals.js';
+import { planRestore } from './restore.js';
 import { type Report, resumePlan, runPlan } from './run.js';
 import { selectedStore } from './selection.js';
 
@@ -131,29 +132,40 @@ it('names the key and the lease if the lease has keys that the user may not writ
   expect(await runPlan(store, plan)).toMatchObject({ done: 0, error: { message } });
   await expect(planMove(store, rename)).rejects.toMatchObject({ message });
   store.delete('a/shared');
-  const restore = { selection: rename.sources, revision, deletesLater: false, dropsEndedLeases: false };
+  const restore = {
+    selection: rename.sources,
+    source: revision,
+    deletesLater: false,
+    recreatesLeased: true,
+    dropsEndedLeases: false,
+  };
   await expect(planRestore(store, restore)).rejects.toMatchObject({ message });
 });
 
 describe('a restore', () => {
-  const restore = { selection: [{ folder: 'a/' }], deletesLater: false, dropsEndedLeases: false };
+  const restore = {
+    selection: [{ folder: 'a/' }],
+    deletesLater: false,
+    recreatesLeased: true,
+    dropsEndedLeases: false,
+  };
 
   it('gives a key its lease again, and makes none permanent unasked', async () => {
     const store = new MemoryStore().put([['a/ended', '1']], 'e').put([['a/alive', '2']], 'a');
     const { revision } = store;
     store.revoke('e');
     store.delete('a/alive');
-    const plan = await planRestore(store, { ...restore, revision });
+    const plan = await planRestore(store, { ...restore, source: revision });
     expect([plan.count, plan.expired]).toEqual([1, ['a/ended']]);
-    await runPlan(store, await planRestore(store, { ...restore, revision, dropsEndedLeases: true }));
-    expect([...store.at().values()].map(({ key, lease }) => key + lease)).toEqual(['a/alivea', 'a/ended']);
+    await runPlan(store, await planRestore(store, { ...restore, source: revision, dropsEndedLeases: true }));
+    expect([...store.at().values()].map(({ key, lease }) => key + lease).sort()).toEqual(['a/alivea', 'a/ended']);
   });
 
   it('reports a lease that ends between two transactions', async () => {
     const store = filled(200).put([['a/z', '1']], 'e');
     const { revision } = store;
     await runPlan(store, await planDelete(store, restore.selection));
-    const report = await runPlan(store, await planRestore(store, { ...restore, revision }), {
+    const report = await runPlan(store, await planRestore(store, { ...restore, source: revision }), {
       onProgress: (phase, done) => phase === 'writing' && done > 0 && store.revoke('e'),
     });
     expect([report.ending, changedOf(report)]).toEqual(['changed', ['a/z leaseEnded']]);

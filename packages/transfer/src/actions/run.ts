@@ -80,7 +80,9 @@ export function resumePlan(
   options: ActionOptions = {},
 ): Promise<Report> {
   const isIncluded = ({ canInclude }: ChangedKey): boolean => choice === 'with' && canInclude;
-  const accepted = report.changed.filter(isIncluded).map(({ step }): Step => ({ ...step, isAccepted: true }));
+  const accepted = report.changed
+    .filter(isIncluded)
+    .map(({ step, reason }): Step => (reason === 'needed' ? step : { ...step, isAccepted: true }));
   const start: Start = {
     ...report,
     leftSteps: [...report.leftSteps, ...accepted],
@@ -103,6 +105,7 @@ class Run {
   readonly #options: RunOptions;
   readonly #skipsChanged: boolean;
   readonly #done: DoneStep[];
+  readonly #doneKeys: Set<Key>;
   readonly #changed: ChangedKey[];
   /** The next one is the last. A batch leaves only when it is known what has become of its steps. */
   #batches: Batch[] = [];
@@ -119,6 +122,7 @@ class Run {
     this.#options = options;
     this.#skipsChanged = skipsChanged;
     this.#done = [...doneSteps];
+    this.#doneKeys = new Set(doneSteps.map(({ step }) => step.key));
     this.#changed = [...changed];
     this.#doneCount = countOf(doneSteps.map(({ step }) => step));
     this.#push(leftSteps, 0);
@@ -188,10 +192,22 @@ class Run {
 
   async #writeNext(): Promise<void> {
     const { steps, attempts } = this.#batches.at(-1)!;
+    const keys = new Set(steps.map(({ key }) => key));
+    const isReady = ({ needs = [] }: Step): boolean => needs.every((key) => keys.has(key) || this.#doneKeys.has(key));
+    if (!steps.every(isReady)) {
+      this.#pop();
+      for (const step of steps)
+        if (!isReady(step)) this.#addChanged({ key: step.key, reason: 'needed', canInclude: true, step });
+      return this.#push(steps.filter(isReady), attempts);
+    }
+    // As late as possible, because the time of a lease runs from now.
+    for (const lease of new Set(steps.flatMap(({ lease, grantsLease }) => (grantsLease ? lease! : []))))
+      if (!(await this.#store.hasLease(lease))) await this.#plan.grantLease!(lease);
     let revision: number | undefined;
     try {
       revision = await this.#store.write(transactionOf(steps));
     } catch (error) {
+      if (isPrefixFull(error) && this.#makeRoom()) return;
       return exceededLimitOf(error) ? this.#shrink(steps, error) : this.#recover(steps, error);
     }
     if (revision !== undefined) {
@@ -201,6 +217,28 @@ class Run {
     const result = await review(this.#store, this.#plan, steps);
     this.#pop();
     this.#accept(result, attempts + 1);
+  }
+
+  /**
+   * Lets the next later steps that free room go first. The plan is ordered only for the quotas that the user may list,
+   * and another one gets only as much room as it turns out to need.
+   *
+   * @returns whether there are any
+   */
+  #makeRoom(): boolean {
+    const [refused, left] = [this.#batches.at(-1)!.steps, this.#left()];
+    const [room] = batchesOf(left.slice(refused.length).filter(freesRoom), this.#limits);
+    // A batch of such steps that is refused would change places with the next one forever.
+    if (room === undefined || refused.every(freesRoom)) return false;
+    const first = new Set(room);
+    this.#batches = [];
+    this.#leftCount = 0;
+    this.#push(
+      left.filter((step) => !first.has(step)),
+      0,
+    );
+    this.#push(room, 0);
+    return true;
   }
 
   /** Halves the limit that a transaction has exceeded, and groups the steps anew. @throws unless that can help */
@@ -244,6 +282,7 @@ class Run {
 
   #accept({ done, valid, changed }: Review, attempts: number): void {
     for (const each of done) this.#done.push(each);
+    for (const { step } of done) this.#doneKeys.add(step.key);
     for (const each of changed) this.#addChanged(each);
     this.#doneCount += countOf(done.map(({ step }) => step));
     const [first] = valid;
@@ -292,8 +331,8 @@ class Run {
       try {
         await this.#store.write(trialOf(steps, { hasValues: steps === largest }));
       } catch (error) {
-        // The earlier batches have not made room yet.
-        const mayFitLater = isPrefixFull(error) && freesRoom(batches[0]![0]!);
+        // No room has been made yet.
+        const mayFitLater = isPrefixFull(error) && batches.some((each) => each.some(freesRoom));
         if (!mayFitLater) return this.#shrink(steps, error);
       }
       this.#options.onProgress?.('checking', Math.floor((this.#leftCount * (i + 1)) / trials.length), this.#leftCount);

@@ -5,7 +5,7 @@ import { TransferError } from '../messages.js';
 import type { Store, Transaction } from '../store.js';
 import { type ActionOptions, batchesOf, type Limits, leaseToPut, type Step, transactionOf } from './plan.js';
 import { isPrefixFull } from './prefix-quotas.js';
-import { isServerError } from './refusals.js';
+import { exceededLimitOf, isServerError } from './refusals.js';
 
 /** No key has it as its modification revision. */
 const NEVER = -1;
@@ -20,6 +20,17 @@ export function trialOf(
     conditions: conditions.map(({ key }) => ({ key, result: 'EQUAL', revision: NEVER })),
     operations: operations.map((each) => (hasValues || each.type !== 'put' ? each : { ...each, value: '' })),
   };
+}
+
+/** Whether the server accepts the size of a step. Only it knows its limit to the byte. */
+export function fitsRequest(store: Store, step: Step): Promise<boolean> {
+  return store.write(trialOf([step], { hasValues: true })).then(
+    () => true,
+    (error: unknown) => {
+      if (exceededLimitOf(error) === undefined && !isPrefixFull(error)) throw error;
+      return isPrefixFull(error);
+    },
+  );
 }
 
 /** Whether the server has refused a request for want of a permission. */

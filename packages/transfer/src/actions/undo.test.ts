@@ -1,13 +1,17 @@
 import { expect, it } from 'vitest';
 import { MemoryStore } from '../testing/memory-store.js';
-import { planImport, planRestore } from './compare.js';
+import { planImport } from './compare.js';
 import { planDelete } from './delete.js';
+import { planMove } from './move.js';
 import type { Plan } from './plan.js';
-import { runPlan } from './run.js';
+import { planRestore } from './restore.js';
+import { resumePlan, runPlan } from './run.js';
 import { planUndo, readWrites, type Undo, type UndoPlan, type Write, writesOf } from './undo.js';
 
 const pairs = (count: number, value = 'v'): [string, string][] =>
   Array.from({ length: count }, (_, i) => [`a/${1000 + i}`, value]);
+const MOVE = { kind: 'move', sources: [{ folder: 'a/' }], from: 'a/', to: 'z/' } as const;
+const CHOICES = { recreatesLeased: false, dropsEndedLeases: false };
 const entries = (count: number) => pairs(count, 'new').map(([key, value]) => ({ key, value, line: 1 }));
 const written = async (store: MemoryStore, plan: Plan): Promise<readonly Write[]> =>
   writesOf((await runPlan(store, plan)).doneSteps);
@@ -22,10 +26,17 @@ it.each([
   ['a delete of a folder', (store: MemoryStore) => planDelete(store, [{ folder: 'a/' }, { key: 'b' }])],
   ['a delete of all keys', (store: MemoryStore) => planDelete(store, [{ folder: '' }])],
   ['an import in several transactions', (store: MemoryStore) => planImport(store, entries(500))],
+  ['a move in several transactions', (store: MemoryStore) => planMove(store, MOVE)],
   [
     'a restore',
     (store: MemoryStore) =>
-      planRestore(store, { selection: [{ folder: '' }], revision: 2, deletesLater: true, dropsEndedLeases: false }),
+      planRestore(store, {
+        selection: [{ folder: '' }],
+        source: 2,
+        deletesLater: true,
+        recreatesLeased: true,
+        dropsEndedLeases: false,
+      }),
   ],
 ])('takes back %s', async (_, plan) => {
   const store = new MemoryStore().put([...pairs(10, 'old'), ['gone', 'v']]).put([...pairs(300), ['b', 'v']]);
@@ -94,10 +105,69 @@ it('does not guess what a delete without a response has deleted', async () => {
 
 it('says that a revision is too large', async () => {
   const batch = pairs(1000).map(([key]) => ({ key, revision: 2, kind: 'deleted' as const, size: 0, start: '' }));
-  async function* endless() {
-    for (;;) yield batch;
-  }
-  await expect(readWrites(endless, { from: '', end: '\0' }, 2)).rejects.toMatchObject({
+  const store = new MemoryStore().put(pairs(1));
+  store.watch = async function* () {
+    for (;;) yield { changes: batch };
+  };
+  await expect(readWrites(store, 2)).rejects.toMatchObject({
     code: 'transfer.undo.tooMany',
   });
+});
+
+it('counts a key that was made and deleted again as touched, also for a user who may read only single keys', async () => {
+  const store = new MemoryStore().put(pairs(3));
+  const writes = await written(store, await planDelete(store, [{ folder: 'a/' }]));
+  store.put([['a/1001', 'theirs']]).delete('a/1001');
+  const watch = store.watch.bind(store);
+  store.watch = (range, first) => {
+    if (range.end !== `${range.from}\0`) throw new Error('etcdserver: permission denied');
+    return watch(range, first);
+  };
+  expect((await undo(store, writes)).changedSince).toEqual(['a/1001']);
+  expect([...store.content.keys()]).toEqual(['a/1000', 'a/1002']);
+});
+
+it.each(['a/', 'z/'])('takes back both halves of a move from the history of %s, with its leases', async (folder) => {
+  const store = new MemoryStore().put(pairs(2)).put([['a/lock', 'v']], '1');
+  const before = store.content;
+  await runPlan(store, await planMove(store, MOVE));
+  await undo(store, await readWrites(store, store.revision, { folder }));
+  expect([store.content, store.at().get('a/lock')!.lease]).toEqual([before, '1']);
+});
+
+it('deletes no created key if the user cannot see the whole revision', async () => {
+  const store = new MemoryStore().put(pairs(1));
+  await runPlan(store, await planMove(store, MOVE));
+  const range = store.range.bind(store);
+  store.range = (from, ...rest) =>
+    from < 'z/' ? Promise.reject(new Error('permission denied')) : range(from, ...rest);
+  expect(await undo(store, await readWrites(store, 3, { folder: 'z/' }))).toMatchObject({ count: 0, kept: ['z/1000'] });
+});
+
+it('keeps a moved value whose old name is taken, before the plan or after it', async () => {
+  const store = new MemoryStore().put(pairs(3));
+  const writes = await written(store, await planMove(store, MOVE));
+  store.put([['a/1000', 'theirs']]);
+  const all = ['z/1000', 'z/1001', 'z/1002'];
+  expect((await planUndo(store, { writes: await readWrites(store, 3), ...CHOICES })).kept).toEqual(all);
+  const plan = await planUndo(store, { writes, ...CHOICES });
+  expect(plan.kept).toEqual(['z/1000']);
+  const report = await resumePlan(store, await runPlan(store.put([['a/1001', 'theirs']]), plan), 'without');
+  expect(report.changed.map(({ key, reason }) => `${key} ${reason}`)).toEqual(['a/1001 added', 'z/1001 needed']);
+  expect([...store.content.keys()].sort()).toEqual(['a/1000', 'a/1001', 'a/1002', 'z/1000', 'z/1001']);
+  await resumePlan(store, report, 'with');
+  expect([store.content.get('a/1001'), store.content.has('z/1001')]).toEqual(['v', false]);
+});
+
+it('finishes an undo of a move that was interrupted', async () => {
+  const store = new MemoryStore().put(pairs(2));
+  const before = store.content;
+  await runPlan(store, await planMove(store, MOVE));
+  store.put([['a/1000', 'v']]);
+  expect(await undo(store, await readWrites(store, 3))).toMatchObject({ changedSince: [], kept: [] });
+  expect(store.content).toEqual(before);
+});
+
+it('refuses a revision of the future', async () => {
+  await expect(readWrites(new MemoryStore(), 2)).rejects.toMatchObject({ code: 'transfer.undo.future' });
 });

@@ -1,13 +1,14 @@
 /* Plans to take writes back: those of an action, or those of one revision. */
 import type { Key } from '../bytes.js';
-import { CompactedError, changesIn, type Replay } from '../history/changes.js';
+import { ALL_KEYS, CompactedError, findTouched, replay } from '../history/replay.js';
 import { TransferError } from '../messages.js';
 import type { KeyRange, Store, StoredKey } from '../store.js';
-import { type ComparedPlan, planReturn, type RestoreOptions, type RestorePlan } from './compare.js';
-import { readLimits } from './plan.js';
+import { type Change, isStep } from './compare.js';
+import { type ActionOptions, readLimits } from './plan.js';
 import { isServerError } from './refusals.js';
+import { compareStates, type LeaseChoices, planChanges, type RestoreOptions, type RestorePlan } from './restore.js';
 import type { DoneStep } from './review.js';
-import { bytesOf, checkHeld, readSelection, type Selected } from './selection.js';
+import { bytesOf, checkHeld, rangeOf, readSelection, type Selected } from './selection.js';
 
 /** What a revision has done with a key, or with all keys of a folder that it has deleted. */
 export interface Write {
@@ -15,47 +16,75 @@ export interface Write {
   /** 0 if it is not known. */
   readonly revision: number;
   readonly kind: 'created' | 'changed' | 'deleted';
+  /** Of a key that a move has created: its earlier name. */
+  readonly movedFrom?: Key;
+  /** The revision may have other writes, which are not undone. */
+  readonly isPartial?: boolean;
 }
 
-export interface Undo {
+export interface Undo extends LeaseChoices {
   readonly writes: readonly Write[];
-  /** Whether the keys in {@link RestorePlan.leased} get their lease back. Otherwise they are left out. */
-  readonly recreatesLeased: boolean;
-  /** Whether a key whose lease has ended is restored without a lease. Otherwise it is left out. */
-  readonly dropsEndedLeases: boolean;
 }
 
-export interface UndoPlan extends ComparedPlan, Pick<RestorePlan, 'leased' | 'expired'> {
-  /** The keys that have changed again since, and are left as they are. */
-  readonly changedSince: readonly Key[];
+export interface UndoPlan extends RestorePlan {
+  /** The created keys that are not deleted, because they may hold the value of a deleted key that does not come back. */
+  readonly kept: readonly Key[];
 }
 
-/** The writes of an import, a delete or a restore. A step that another client has made needless is none of them. */
+/** The writes of an action. A step that another client has made needless is none of them. */
 export function writesOf(doneSteps: readonly DoneStep[]): readonly Write[] {
   return doneSteps
     .filter(({ step, isFound }) => !isFound || step.isUncertain)
-    .map(({ step: { key, value, expected, range }, revision }) => ({
-      target: range === undefined ? { key } : { folder: key === '\0' && range.end === '\0' ? '' : key },
-      revision,
-      kind: value === undefined ? 'deleted' : expected === 0 ? 'created' : 'changed',
-    }));
+    .flatMap(({ step: { key, value, expected, range, source }, revision }): Write | Write[] => {
+      const target = range === undefined ? { key } : { folder: key === '\0' && range.end === '\0' ? '' : key };
+      const kind = value === undefined ? 'deleted' : expected === 0 ? 'created' : 'changed';
+      if (!source?.isRemoved) return { target, revision, kind };
+      return [
+        { target: { key: source.key }, revision, kind: 'deleted' },
+        { target, revision, kind, movedFrom: source.key },
+      ];
+    });
 }
 
-/** The writes of one revision within a range. @throws TransferError, or the errors of `replay` */
-export async function readWrites(replay: Replay, range: KeyRange, revision: number): Promise<readonly Write[]> {
-  const writes: Write[] = [];
+export interface WritesOptions extends Pick<ActionOptions, 'signal'> {
+  /** Only the writes in this folder are read if the user may not read all keys, or if the revision has too many. */
+  readonly folder?: Key;
+  /** Whether that is so in any case. */
+  readonly isFolderOnly?: boolean;
+}
+
+/** The writes of one revision. @throws TransferError, or the errors of the store */
+export async function readWrites(
+  store: Store,
+  revision: number,
+  { folder = '', isFolderOnly = false, ...options }: WritesOptions = {},
+): Promise<readonly Write[]> {
+  const read = async (range: KeyRange, isPartial: boolean): Promise<readonly Write[]> => {
+    const { revision: current } = await store.range(range.from, range.end, { limit: 1, keysOnly: true });
+    if (revision > current) throw new TransferError('transfer.undo.future', { revision, current });
+    const writes: Write[] = [];
+    // From the revision before, because etcd may have dropped the deletes of the revision at which it has compacted.
+    for await (const change of replay(store, range, { first: Math.max(revision - 1, 1), last: revision }, options)) {
+      const { key, kind } = change;
+      if (change.revision === revision) checkHeld(writes.push({ target: { key }, revision, kind, isPartial }), 0);
+    }
+    return writes;
+  };
   try {
-    for await (const { key, kind } of changesIn(replay, range, { first: revision, last: revision }))
-      checkHeld(writes.push({ target: { key }, revision, kind }), 0);
+    if (folder === '') return await read(ALL_KEYS, false);
+    if (isFolderOnly) return await read(rangeOf({ folder }), true);
+    return await read(ALL_KEYS, false).catch((error: unknown) => {
+      if (!isServerError(error, 'PermissionDenied') && !isTooMany(error)) throw error;
+      return read(rangeOf({ folder }), true);
+    });
   } catch (error) {
     throw explained(error);
   }
-  return writes;
 }
 
 /**
- * Plans to give keys the values and leases that they had before the writes. It leaves out each key that is no longer as its write
- * has left it.
+ * Plans to give keys the values and leases that they had before the writes. It leaves out each key that anybody has
+ * touched since. After an interruption the same undo plans what is left.
  *
  * @throws TransferError, the errors of the store, or the reason of the signal
  */
@@ -67,25 +96,38 @@ export async function planUndo(store: Store, undo: Undo, options: RestoreOptions
     const written = await readWritten(store, undo.writes, reading);
     const selection = [...written.keys()].map((key) => ({ key }));
     const present = new Map((await readSelection(store, selection, reading)).map((kv) => [kv.key, kv]));
+    const absent = new Map<Key, number>();
+    for (const [key, { kind, revision }] of written)
+      if (kind === 'deleted' && !present.has(key)) absent.set(key, revision);
+    const touched = await findTouched(store, absent, options);
     const earlier: StoredKey[] = [];
     const changedSince: Key[] = [];
-    for (const [key, { before, left }] of written) {
-      if ((present.get(key)?.modRevision ?? 0) !== left) {
+    for (const [key, { kind, revision, before }] of written) {
+      const kv = present.get(key);
+      if (kind === 'deleted' ? !kv && !touched.has(key) : kv?.modRevision === revision) {
+        if (before !== undefined) earlier.push(before);
+      } else if (kv?.value === before?.value && (!kv?.lease || kv.lease === before?.lease)) {
+        // It is as it was before, for example after an interrupted undo.
+        if (kv !== undefined) earlier.push(kv);
+      } else {
         changedSince.push(key);
         present.delete(key);
-      } else if (before !== undefined) earlier.push(before);
+      }
     }
-    const plan = await planReturn(store, limits, { ...undo, earlier, present, deletesLater: true }, options);
-    return { ...plan, changedSince: changedSince.sort() };
+    const states = { ...undo, limits, earlier, present, deletesLater: true, movedTo: findMoved(written, present) };
+    const found = await compareStates(store, states, options);
+    const { changes, kept } = guardDeletes(found.changes, written);
+    const plan = await planChanges(store, limits, { ...found, changes }, { ...undo, ...options });
+    return { ...plan, changedSince: changedSince.sort(), kept };
   } catch (error) {
     throw explained(error);
   }
 }
 
-interface Written {
-  readonly before: StoredKey | undefined;
-  /** The modification revision that the write has left; 0 after a delete. */
-  readonly left: number;
+interface Written extends Pick<Write, 'kind' | 'revision'> {
+  readonly before?: StoredKey;
+  /** Of a created key: the deleted keys whose value it may hold. `undefined` if they are not known. */
+  readonly sources?: readonly Key[] | undefined;
 }
 
 /** Of several writes of a key, the last one counts. */
@@ -102,15 +144,18 @@ async function readWritten(
   const written = new Map<Key, Written>();
   let bytes = 0;
   for (const [revision, group] of byRevision) {
-    for (const { target, kind } of group)
-      if ('key' in target) written.set(target.key, { before: undefined, left: kind === 'deleted' ? 0 : revision });
+    const keysOf = (wanted: Write['kind']): Key[] =>
+      group.flatMap(({ target, kind }) => (kind === wanted && 'key' in target ? target.key : []));
+    const [deleted, changed] = [keysOf('deleted'), new Set(keysOf('changed'))];
+    for (const { target, kind, movedFrom, isPartial } of group) {
+      const sources = isPartial ? undefined : movedFrom === undefined ? deleted : [movedFrom];
+      if ('key' in target) written.set(target.key, { kind, revision, ...(kind === 'created' && { sources }) });
+    }
     // A new key has no earlier value, so a compaction does not prevent its deletion.
     const existed = group.flatMap(({ target, kind }) => (kind === 'created' ? [] : target));
     const kvs = await readSelection(store, existed, { ...reading, revision: revision - 1 });
-    const changed = new Set(
-      group.flatMap(({ target, kind }) => (kind === 'changed' && 'key' in target ? target.key : [])),
-    );
-    for (const before of kvs) written.set(before.key, { before, left: changed.has(before.key) ? revision : 0 });
+    for (const before of kvs)
+      written.set(before.key, { kind: changed.has(before.key) ? 'changed' : 'deleted', revision, before });
     bytes += bytesOf(kvs);
     checkHeld(written.size, bytes);
     onProgress?.('comparing', written.size, 0);
@@ -118,9 +163,45 @@ async function readWritten(
   return written;
 }
 
+/** For each deleted key with a lease: the untouched key that the same revision has created with its value and lease. */
+function findMoved(written: ReadonlyMap<Key, Written>, present: ReadonlyMap<Key, StoredKey>): Map<Key, StoredKey> {
+  const moved = new Map<Key, StoredKey>();
+  for (const [key, { revision, sources }] of written) {
+    const kv = present.get(key);
+    if (!kv?.lease || kv.modRevision !== revision) continue;
+    const source = sources?.find((each) => {
+      const { before } = written.get(each)!;
+      return !moved.has(each) && before?.lease === kv.lease && before.value === kv.value;
+    });
+    if (source !== undefined) moved.set(source, kv);
+  }
+  return moved;
+}
+
+/** Lets a created key be deleted only after its sources are back, so that no moved value ends up in neither place. */
+function guardDeletes(
+  all: readonly Change[],
+  written: ReadonlyMap<Key, Written>,
+): { readonly changes: readonly Change[]; readonly kept: readonly Key[] } {
+  const back = new Map(all.flatMap((change) => (change.value === undefined ? [] : [[change.key, change] as const])));
+  const changes: Change[] = [];
+  const kept: Key[] = [];
+  for (const change of all) {
+    const { revision, sources } = written.get(change.key)!;
+    if (change.kind !== 'deleted') changes.push(change);
+    else if (sources?.every((key) => back.has(key) && written.get(key)!.revision === revision))
+      changes.push({ ...change, needs: sources.filter((key) => isStep(back.get(key)!)) });
+    else kept.push(change.key);
+  }
+  return { changes, kept };
+}
+
+function isTooMany(error: unknown): error is TransferError {
+  return error instanceof TransferError && error.code === 'transfer.action.tooMany';
+}
+
 function explained(error: unknown): unknown {
-  if (error instanceof TransferError)
-    return error.code === 'transfer.action.tooMany' ? new TransferError('transfer.undo.tooMany', error.values) : error;
+  if (isTooMany(error)) return new TransferError('transfer.undo.tooMany', error.values);
   const isCompacted = error instanceof CompactedError || isServerError(error, 'Compacted');
   return isCompacted ? new TransferError('transfer.undo.compacted') : error;
 }

@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest';
-import { CompactedError, type HistoryOptions, type KeyChange, type Replay, readHistory } from './changes.js';
+import type { KeyChange } from '../store.js';
+import { type HistoryOptions, readHistory } from './changes.js';
+import type { History } from './replay.js';
 
 const changeAt = (revision: number, kind: KeyChange['kind'] = 'changed'): KeyChange => ({
   key: 'a',
@@ -11,14 +13,16 @@ const changeAt = (revision: number, kind: KeyChange['kind'] = 'changed'): KeyCha
 const downFrom = (newest: number, oldest: number): number[] =>
   Array.from({ length: newest - oldest + 1 }, (_, i) => newest - i);
 
-function replayOf(changes: readonly KeyChange[], compacted = (): number => 0): Replay {
-  return async function* (_, { first }) {
-    if (first < compacted()) throw new CompactedError(compacted());
-    yield changes.filter(({ revision }) => revision >= first);
+function replayOf(changes: readonly KeyChange[], compacted = (): number => 0): History {
+  return {
+    async *watch(_, first) {
+      if (first < compacted()) yield { changes: [], compacted: compacted() };
+      yield { changes: changes.filter(({ revision }) => revision >= first), progress: Number.MAX_SAFE_INTEGER };
+    },
   };
 }
 
-async function read(replay: Replay, options: Partial<HistoryOptions> & { readonly newest: number }) {
+async function read(replay: History, options: Partial<HistoryOptions> & { readonly newest: number }) {
   const history = readHistory(replay, { from: 'a', end: 'b' }, { maxKeys: 2, ...options });
   const found = [];
   for (let next = await history.next(); ; next = await history.next()) {
@@ -60,4 +64,20 @@ it('finds an old delete, and counts the keys that it does not name', async () =>
   expect(found.map(({ revision, counts, changes }) => [revision, counts.deleted, changes.length])).toEqual([
     [3, 300, 2],
   ]);
+});
+
+it('does not believe a server that reports progress before it has sent the events', async () => {
+  const early = (isAllowed: boolean): History => ({
+    hasExactProgress: async () => false,
+    async *watch({ end }, first) {
+      if (end === '\0' && !isAllowed) throw new Error('etcdserver: permission denied');
+      for (let revision = Math.max(first, 2); revision <= 9; revision++) {
+        yield { changes: [], progress: 9 };
+        if (revision < 5 || end === '\0') yield { changes: [{ ...changeAt(revision), key: revision < 5 ? 'a' : 'b' }] };
+      }
+      yield { changes: [], progress: 9 };
+    },
+  });
+  expect((await read(early(true), { newest: 9 })).revisions).toEqual([4, 3, 2]);
+  await expect(read(early(false), { newest: 9 })).rejects.toMatchObject({ code: 'transfer.history.unproven' });
 });

@@ -1,43 +1,6 @@
 /* Reads the changes of a range, newest first. A watch only goes forwards, so the history is replayed in windows. */
-import type { Key } from '../bytes.js';
-import type { KeyRange } from '../store.js';
-
-/** What a revision has done with a key. */
-export interface KeyChange {
-  readonly key: Key;
-  readonly revision: number;
-  readonly kind: 'created' | 'changed' | 'deleted';
-  /** Of the value, in bytes. */
-  readonly size: number;
-  /** The first bytes of the value, one character for each. */
-  readonly start: string;
-}
-
-/** The revisions from `first` to `last`, both inclusive. */
-export interface RevisionSpan {
-  readonly first: number;
-  readonly last: number;
-}
-
-/**
- * Watches a range from the first revision of a span. Must yield all changes of the span in order, and then end. It may
- * yield later ones, and must stop the watch when the caller leaves the loop.
- *
- * @throws CompactedError
- */
-export type Replay = (range: KeyRange, span: RevisionSpan) => AsyncIterable<readonly KeyChange[]>;
-
-/** A watch has needed a revision that a compaction has removed. */
-export class CompactedError extends Error {
-  override readonly name = 'CompactedError';
-  /** The oldest revision that can be read. */
-  readonly oldest: number;
-
-  constructor(oldest: number) {
-    super(`revisions before ${oldest} are compacted`);
-    this.oldest = oldest;
-  }
-}
+import type { KeyChange, KeyRange } from '../store.js';
+import { CompactedError, type History, type ReplayOptions, type RevisionSpan, replay } from './replay.js';
 
 /** The changes of one revision within a range. */
 export interface ChangedRevision {
@@ -47,7 +10,7 @@ export interface ChangedRevision {
   readonly changes: KeyChange[];
 }
 
-export interface HistoryOptions {
+export interface HistoryOptions extends ReplayOptions {
   /** The revision to begin with. */
   readonly newest: number;
   /** Further changes of a revision are only counted. */
@@ -69,7 +32,7 @@ const MAX_HELD_CHANGES = 20_000;
  * @throws the errors of `replay`
  */
 export async function* readHistory(
-  replay: Replay,
+  store: History,
   range: KeyRange,
   options: HistoryOptions,
 ): AsyncGenerator<ChangedRevision, number> {
@@ -78,7 +41,7 @@ export async function* readHistory(
     // From the oldest revision itself, so that a compaction at exactly that revision is noticed by the next window.
     const span = { first: Math.max(last - length + 1, oldest), last };
     try {
-      const { revisions, first } = await readWindow(replay, range, span, options);
+      const { revisions, first } = await readWindow(store, range, span, options);
       if (first === span.first) length *= WINDOW_GROWTH;
       else length = last - first + 1;
       // The changes of the first revision are known to be complete only if the one before it is not compacted.
@@ -95,14 +58,14 @@ export async function* readHistory(
 
 /** @returns the newest revisions of a span, ascending, and the revision from which none is left out */
 async function readWindow(
-  replay: Replay,
+  store: History,
   range: KeyRange,
   span: RevisionSpan,
-  { maxKeys, hasOnlyDeletes = false }: HistoryOptions,
+  { maxKeys, hasOnlyDeletes = false, ...options }: HistoryOptions,
 ): Promise<{ readonly revisions: ChangedRevision[]; readonly first: number }> {
   const revisions: ChangedRevision[] = [];
   let [first, held] = [span.first, 0];
-  for await (const change of changesIn(replay, range, span)) {
+  for await (const change of replay(store, range, span, options)) {
     const { revision, kind } = change;
     if (hasOnlyDeletes && kind !== 'deleted') continue;
     if (revisions.at(-1)?.revision !== revision)
@@ -116,14 +79,4 @@ async function readWindow(
     first = revisions[0]!.revision;
   }
   return { revisions, first };
-}
-
-/** Exactly the changes of a span, in order. @throws CompactedError */
-export async function* changesIn(replay: Replay, range: KeyRange, span: RevisionSpan): AsyncGenerator<KeyChange, void> {
-  for await (const batch of replay(range, span)) {
-    for (const change of batch) {
-      if (change.revision > span.last) return;
-      yield change;
-    }
-  }
 }

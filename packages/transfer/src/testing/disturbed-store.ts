@@ -32,6 +32,7 @@ export class DisturbedStore implements Store {
   range: Store['range'] = (...args) => this.#read(() => this.#store.range(...args));
   read: Store['read'] = (...args) => this.#read(() => this.#store.read(...args));
   hasLease: Store['hasLease'] = (id) => this.#read(() => this.#store.hasLease(id));
+  watch: Store['watch'] = (range, first) => this.#store.watch(range, first);
 
   async write(transaction: Transaction): Promise<number | undefined> {
     const kind = this.#disturb();

@@ -1,5 +1,15 @@
 import type { Key } from '../bytes.js';
-import type { Condition, ReadKeysOptions, Store, StoredKey, StoredPage, StoreLimits, Transaction } from '../store.js';
+import type {
+  Condition,
+  KeyRange,
+  ReadKeysOptions,
+  Store,
+  StoredKey,
+  StoredPage,
+  StoreLimits,
+  Transaction,
+  Watched,
+} from '../store.js';
 
 /** The reference model of a cluster: a copy of all keys for each revision, and the refusals of a server. */
 export class MemoryStore implements Store {
@@ -62,6 +72,23 @@ export class MemoryStore implements Store {
 
   async hasLease(id: string): Promise<boolean> {
     return this.leases.has(id);
+  }
+
+  async *watch({ from, end }: KeyRange, first: number): AsyncGenerator<Watched, void> {
+    for (let revision = Math.max(first, 2); revision <= this.revision; revision++) {
+      if (Math.max(first, revision - 1) < this.compacted) return yield { changes: [], compacted: this.compacted };
+      const [before, after] = [this.at(revision - 1), this.at(revision)];
+      const keys = new Set([...this.#keysOf(from, end, revision - 1), ...this.#keysOf(from, end, revision)]);
+      const changes = [...keys]
+        .filter((key) => before.get(key) !== after.get(key))
+        .map((key) => {
+          const { value = '' } = after.get(key) ?? {};
+          const kind = !after.has(key) ? 'deleted' : before.has(key) ? 'changed' : 'created';
+          return { key, revision, kind, size: value.length, start: value } as const;
+        });
+      yield { changes };
+    }
+    yield { changes: [], progress: this.revision };
   }
 
   async write(transaction: Transaction): Promise<number | undefined> {

@@ -36,6 +36,7 @@ export const actions = {
   'changed.added': 'was created',
   'changed.busy': 'changes faster than it can be read and written; pause its writer',
   'changed.deleted': 'was deleted',
+  'changed.needed': 'stays: it may hold the value of a key that has not come back',
   'changed.leaseEnded': 'stays out: its lease has ended',
   'changed.modified': 'was written',
   'changed.taken': 'stays out: its new name exists',

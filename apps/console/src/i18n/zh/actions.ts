@@ -37,6 +37,7 @@ export const actions: Readonly<Record<keyof typeof english, string>> = {
   'changed.added': '已被创建',
   'changed.busy': '更改过于频繁，来不及读取和写入；请暂停其写入方',
   'changed.deleted': '已被删除',
+  'changed.needed': '保留：它可能保存着某个未恢复的键的值',
   'changed.leaseEnded': '无法包含：其租约已结束',
   'changed.modified': '已被写入',
   'changed.taken': '无法包含：新名称已存在',

@@ -70,7 +70,11 @@ export const transfer: Readonly<Record<MessageId, string>> = {
   'transfer.tag': '第 {line} 行：未知的标签 {name}；请给该值加引号',
   'transfer.textSize': '{format} 文件最多 {max} 字节；请拆分文件，或转换为 JSON',
   'transfer.toml': '第 {line} 行：不是有效的 TOML：{reason}；请更正，或选择文件的实际格式',
-  'transfer.undo.compacted': '压缩已删除以前的值；请从备份恢复',
+  'transfer.history.ended': '更改列表尚未完整，服务器就结束了监听；请重试',
+  'transfer.history.unproven':
+    '此版本的 etcd 只能向可读取所有键的用户证明更改列表是完整的；请使用这样的用户，或升级到 etcd 3.4.31、3.5.13 或更高版本',
+  'transfer.undo.compacted': '压缩已删除以前的值；请从备份或快照恢复',
+  'transfer.undo.future': '修订版本 {revision} 尚不存在；集群当前的修订版本是 {current}',
   'transfer.undo.tooMany': '无法一次撤销超过 {count} 个键或 {size} MiB；请在各子文件夹的历史中分别撤销',
   'transfer.undo.unknown': '有响应丢失，无法确定哪些更改来自此操作；请在文件夹的历史中撤销',
   'transfer.unnamed': '文件名未表明格式，内容也不是 JSON 或 YAML；请选择格式 {format}',

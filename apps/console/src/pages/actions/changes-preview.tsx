@@ -70,9 +70,10 @@ function Row({
 }: {
   readonly change: Change;
 }): JSX.Element {
-  const sides = [before, value === undefined ? undefined : { start: value, length: value.length }].filter(
-    (each) => each !== undefined,
-  );
+  const sides = [
+    before && { start: before.value ?? '…', length: before.length },
+    value === undefined ? undefined : { start: value, length: value.length },
+  ].filter((each) => each !== undefined);
   const starts = sides.map(({ start }) => start);
   const excerpts = excerptsOf(starts);
   // The excerpt of a difference may begin after the name of its field.

@@ -33,7 +33,7 @@ export function RestoreDialog({ selection, revision, ...props }: RestoreDialogPr
     (options) =>
       planRestore(
         transferStore,
-        { selection, revision, deletesLater, recreatesLeased, dropsEndedLeases },
+        { selection, source: revision, deletesLater, recreatesLeased, dropsEndedLeases },
         { ...options, onCompared },
       ),
     [deletesLater, recreatesLeased, dropsEndedLeases],

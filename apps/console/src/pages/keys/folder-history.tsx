@@ -26,7 +26,7 @@ interface FolderHistoryProps {
 
 /** The revisions that have changed a folder, newest first. The list stays still while others write. */
 export function FolderHistory({ prefix, hasOnlyDeletes, canWrite }: FolderHistoryProps): JSX.Element {
-  const { keys, router } = useSession();
+  const { keys, router, transferStore } = useSession();
   const task = useTask();
   const closed = useMemo(() => new AbortController(), []);
   const reader = useRef<AsyncGenerator<ChangedRevision, number>>(undefined);
@@ -40,8 +40,8 @@ export function FolderHistory({ prefix, hasOnlyDeletes, canWrite }: FolderHistor
   const readMore = (): Promise<void> =>
     task.run(async () => {
       const newest = (revisions.at(-1)?.revision ?? (await keys.count(range.from, range.end)).revision + 1) - 1;
-      const options = { newest, maxKeys: MAX_NAMED_KEYS, hasOnlyDeletes };
-      const history = reader.current ?? readHistory(keys.replay(closed.signal), range, options);
+      const options = { newest, maxKeys: MAX_NAMED_KEYS, hasOnlyDeletes, signal: closed.signal };
+      const history = reader.current ?? readHistory(transferStore, range, options);
       // An error ends a generator. The next attempt then continues after the last revision that is shown.
       reader.current = undefined;
       for (let count = 0; count < PAGE_REVISIONS; count++) {
@@ -118,10 +118,7 @@ export function FolderHistory({ prefix, hasOnlyDeletes, canWrite }: FolderHistor
       {undone !== undefined && (
         <UndoDialog
           subject={`${subjectOf([{ folder: prefix }])} · ${t('revision', { revision: undone })}`}
-          readWrites={async (signal) => {
-            const writes = await readWrites(keys.replay(signal), range, undone);
-            return hasOnlyDeletes ? writes.filter(({ kind }) => kind === 'deleted') : writes;
-          }}
+          readWrites={(signal) => readWrites(transferStore, undone, { folder: prefix, signal })}
           onClose={() => setUndone(undefined)}
         />
       )}

@@ -38,7 +38,11 @@ export function openSnapshotTarget(flags: Flags, path: string): Promise<Snapshot
 }
 
 /** @returns a plain copy on this machine; undefined if the file can be read as it is. @throws Exit */
-export function fetchSnapshot({ flags, host }: Invocation, path: string): Promise<Scratch | undefined> {
+export function fetchSnapshot(
+  { flags, host }: Invocation,
+  path: string,
+  directories?: readonly string[],
+): Promise<Scratch | undefined> {
   return explained(ExitCode.Error, async () => {
     const decryptor = await openDecryptor(flags);
     const { storage, name } = await openObject(flags, path);
@@ -61,7 +65,7 @@ export function fetchSnapshot({ flags, host }: Invocation, path: string): Promis
       }
     };
     try {
-      const scratch = await Scratch.create(scratchOf(flags, besideDataDirectory(flags)));
+      const scratch = await Scratch.create(scratchOf(flags, directories ?? besideDataDirectory(flags)));
       await scratch.append(decompressIfNeeded(path, isEncrypted ? decryptor!.decrypt(path, stored()) : stored()));
       return scratch;
     } finally {

@@ -1,5 +1,3 @@
-import { prefixEnd } from '../../formats/prefix-end.js';
-
 /** One key, or all keys with a prefix. */
 export interface KeySelector {
   readonly key: Uint8Array;
@@ -18,9 +16,4 @@ export function isSelected(key: Uint8Array, selectors: readonly KeySelector[]): 
 export function outermost(selectors: readonly KeySelector[]): readonly KeySelector[] {
   const sorted = selectors.toSorted((a, b) => a.key.length - b.key.length || Number(b.isPrefix) - Number(a.isPrefix));
   return sorted.filter(({ key }, i) => !isSelected(key, sorted.slice(0, i)));
-}
-
-/** As requests name it. A prefix must not be empty. */
-export function rangeOf({ key, isPrefix }: KeySelector): { readonly key: Uint8Array; readonly rangeEnd?: Uint8Array } {
-  return isPrefix ? { key, rangeEnd: prefixEnd(key) } : { key };
 }

@@ -1,7 +1,9 @@
 import { SnapshotReader } from '@kontiki/datadir/offline';
 import { kv } from '@kontiki/proto';
 import { toLatin1 } from '@kontiki/std';
+import type { SavedKey } from '@kontiki/transfer';
 import { humanBytes } from '../../formats/human-bytes.js';
+import { leaseHexOf } from '../../formats/lease-hex.js';
 import { BackupError } from '../errors.js';
 import { isSelected, type KeySelector } from './key-selection.js';
 import type { RestorePoint } from './restore-point.js';
@@ -25,6 +27,21 @@ export async function readKeys(
   selectors: readonly KeySelector[],
   maxBytes: number = MAX_PREFIX_BYTES,
 ): Promise<ReadonlyMap<string, KeyState>> {
+  const versions = (await SnapshotReader.open(snapshot)).versionsAt(Math.min(full.at.revision, revision));
+  return selectKeys({ versions, changes: changes.read() }, selectors, maxBytes);
+}
+
+interface Saved {
+  readonly versions: ReturnType<SnapshotReader['versionsAt']>;
+  readonly changes?: AsyncIterable<{ readonly events: readonly kv.Event[] }>;
+}
+
+/** The selected keys of a snapshot, after the changes that follow it. @throws BackupError `REFUSED` if they are too large */
+export async function selectKeys(
+  saved: Saved,
+  selectors: readonly KeySelector[],
+  maxBytes: number = MAX_PREFIX_BYTES,
+): Promise<ReadonlyMap<string, KeyState>> {
   const keys = new Map<string, KeyState>();
   let bytes = 0;
   const apply = ({ key, value, lease, createRevision }: kv.KeyValue, exists: boolean): void => {
@@ -41,11 +58,15 @@ export async function readKeys(
       `the keys take more than ${humanBytes(maxBytes)}: put them back in parts, with longer prefixes`,
     );
   };
-  for await (const versions of (await SnapshotReader.open(snapshot)).versionsAt(Math.min(full.at.revision, revision))) {
+  for await (const versions of saved.versions) {
     for (const version of versions) apply(kv.KeyValue.decode(version), true);
   }
-  for await (const { events } of changes.read()) {
+  for await (const { events } of saved.changes ?? []) {
     for (const event of events) apply(event.kv!, event.type === kv.Event_EventType.PUT);
   }
   return keys;
+}
+
+export function savedKeysOf(keys: ReadonlyMap<string, KeyState>): readonly SavedKey[] {
+  return [...keys].map(([key, state]) => ({ ...state, key, lease: leaseHexOf(state.lease) }));
 }

@@ -4,6 +4,7 @@ import type { Flag } from '../../command-line/flag.js';
 import { GROUPS } from '../groups.js';
 import { bumpFlags } from '../offline/bump-flags.js';
 import { newMemberFlags } from '../offline/definition.js';
+import { SHOW_SECRETS } from '../show-secrets.js';
 
 /** For every command that reads a backup. */
 const FROM: readonly Flag[] = [
@@ -190,6 +191,12 @@ differences. Repeat it with the printed flags to write them. Keys that have chan
           usage:
             'with --into-cluster, for keys whose lease is gone: skip, grant (recreate the lease) or detach (restore without a lease)',
         },
+        {
+          name: 'recreate-leased',
+          type: 'bool',
+          usage: 'with --into-cluster: give keys their earlier lease even if they are deleted or have another one',
+        },
+        SHOW_SECRETS,
       ],
       load: async () => (await import('./restore.js')).restore,
     },

@@ -1,17 +1,25 @@
+import { rpc } from '@kontiki/proto';
 import { fromLatin1 } from '@kontiki/std';
-import { TransferError } from '@kontiki/transfer';
-import { planKeyRestore } from '../../backup/into-cluster.js';
+import { type Change, CompactedError, type Comparison, countsOf, type Key, TransferError } from '@kontiki/transfer';
+import { compareWithPoint, type EndedLeases } from '../../backup/into-cluster.js';
 import { fetchPoint } from '../../backup/locations/fetch-point.js';
 import { isRelativePoint } from '../../backup/read/point.js';
-import { type Difference, type EndedLeases, orderWrites, type UndoPlan } from '../../backup/undo.js';
 import type { Invocation } from '../../command-line/command.js';
+import { leaseIdOf } from '../../formats/lease-hex.js';
 import { forCell, toText } from '../../formats/text.js';
+import { storeOf } from '../../keys/session-store.js';
+import { writePlan } from '../../keys/write-plan.js';
+import { printChanges } from '../../printers/planned-changes.js';
+import { checkNoneTooLarge } from '../../printers/write-report.js';
 import { badArguments, Exit, ExitCode } from '../../process/exit.js';
 import { openProgress } from '../../process/progress.js';
-import { listQuotas } from '../../session/bulk-writes.js';
+import { failedWith } from '../../session/error-kinds.js';
 import { withSession } from '../with-session.js';
 import { selectorsOf } from './flag-values.js';
 
+/** For a lease of format 1 that had ended before its TTL could be asked for. */
+const DEFAULT_TTL_SECONDS = 60;
+const ACTIONS = { new: 'create', changed: 'change', deleted: 'delete', equal: 'keep' } as const;
 const ENDED_LEASES: readonly EndedLeases[] = ['skip', 'grant', 'detach'];
 
 /** `backup restore --into-cluster`: a dry run, or with `--apply` the writes. */
@@ -41,83 +49,114 @@ export async function restoreIntoCluster(invocation: Invocation): Promise<void> 
         ({ notes } = position);
       },
     });
-    const options = { session, limits: limited, selectors, endedLeases };
-    const { plan, planId, ttlOf, apply } = await planKeyRestore(point, options, flags.number('apply'));
-    if (flags.isSet('plan') && flags.text('plan') !== planId) {
+    const store = storeOf(session, { limited, maxRequestBytes: flags.number('max-request-bytes') });
+    const { header } = await session.call(
+      rpc.KVDefinition.methods.range,
+      { key: selectors[0]!.key, countOnly: true },
+      limited,
+    );
+    const revision = flags.number('apply') || header!.revision;
+    const ttlOf = (id: string): number => point.leases.get(leaseIdOf(id)) ?? DEFAULT_TTL_SECONDS;
+    const restore = await compareWithPoint(store, point, {
+      selectors,
+      endedLeases,
+      recreatesLeased: flags.isOn('recreate-leased'),
+      async grantLease(id) {
+        await session.call(rpc.LeaseDefinition.methods.leaseGrant, { ID: leaseIdOf(id), TTL: ttlOf(id) }, limited);
+      },
+      clusterId: header!.clusterId,
+      revision,
+      planId: flags.text('plan'),
+    }).catch(exitForPlan);
+    if (flags.isSet('plan') && flags.text('plan') !== restore.planId) {
       throw badArguments(
-        'the dry run of this --plan had other keys, another point, another cluster or other --ended-leases, or a lease has ended ' +
+        'the dry run of this --plan had other keys, another point, another cluster or other flags for leases, or a lease has ended ' +
           'or returned since. Nothing was written: repeat the dry run, without --plan and --apply',
       );
     }
     const line = (text: string): void => host.stdout.write(`${text}\n`);
-    for (const difference of plan.differences) line(describe(difference, endedLeases, ttlOf));
-    line(summarize(plan, point.revision));
-    const count = plan.differences.filter(({ action }) => action !== 'skip').length;
-    if (count < plan.differences.length)
-      line('To put back keys whose lease has ended, give --ended-leases=grant or detach');
+    const steps = restore.shown.changes.filter(({ kind }) => kind !== 'equal');
+    const expired = new Set(restore.shown.expired);
+    const titleOf = (change: Change): string => describe(change, expired.has(change.key), ttlOf);
+    await printChanges(steps, host, { showsSecrets: flags.isOn('show-secrets'), titleOf });
+    for (const text of summarize(
+      restore.shown,
+      `From revision ${revision} of the cluster to ${point.revision} of the backup`,
+    ))
+      line(text);
     for (const note of notes) line(note);
-    const clusterId = plan.clusterId.toString(16);
+    const clusterId = header!.clusterId.toString(16);
     if (clusterId !== point.full.clusterId)
       line(`The backup is of cluster ${point.full.clusterId}, and this one is ${clusterId}`);
-    if (count === 0 && isDryRun) return line('There is nothing to write');
-    const quotas = await listQuotas(session, limited);
+    if (steps.length === 0 && isDryRun) return line('There is nothing to write');
     if (isDryRun) {
-      try {
-        orderWrites(plan.differences, quotas);
-      } catch (error) {
-        exitForWrite(error as Error);
-      }
+      await restore.check().catch(exitForPlan);
       const at = `--at ${point.revision}${point.chain > 1 ? ` --chain ${point.chain}` : ''}`;
       return line(
-        `Nothing was written. To write it, repeat the command with --plan ${planId} ${at} --apply ${plan.revision}`,
+        `Nothing was written. To write it, repeat the command with --plan ${restore.planId} ${at} --apply ${revision}`,
       );
     }
+    const plan = await restore.plan().catch(exitForPlan);
     const bar = await openProgress(host, 'write');
-    const conflicts = await apply(quotas, bar.update)
-      .finally(() => bar.close())
-      .catch(exitForWrite);
+    const { ending, error, changed } = await writePlan(store, plan, 'skip', {
+      onProgress: (phase, done, total) => phase === 'writing' && bar.update(done, total),
+    });
+    bar.close();
+    if (ending !== 'complete') {
+      const outcome = 'a part may be written; the same command continues';
+      throw new Exit(ExitCode.Error, `${(error as Error).message}: ${outcome}`, { cause: error });
+    }
+    const conflicts = new Set([...plan.changedSince, ...changed.map(({ key }) => key)]);
     for (const key of conflicts) line(`changed meanwhile  ${shown(key)}`);
-    const planned = plan.differences.flatMap(({ key, action }) => (action === 'skip' ? [] : key));
-    const total = new Set([...planned, ...conflicts]).size;
-    if (total === 0) return line('There is nothing to write');
-    line(`${total - conflicts.length} of ${total} keys are as at revision ${point.revision} again`);
-    if (conflicts.length === 0) return;
-    const remedy = 'they are left as they are. A new dry run shows them';
-    throw new Exit(
-      ExitCode.Error,
-      `${conflicts.length} of the keys were changed after revision ${plan.revision}: ${remedy}`,
+    const total = new Set([...steps.map(({ key }) => key), ...conflicts]).size;
+    line(
+      total === 0
+        ? 'There is nothing to write'
+        : `${total - conflicts.size} of ${total} keys are as at revision ${point.revision} again`,
     );
+    checkNoneTooLarge(plan.tooLarge);
+    if (conflicts.size === 0) return;
+    const remedy = 'they are left as they are. A new dry run shows them';
+    throw new Exit(ExitCode.Error, `${conflicts.size} of the keys were changed after revision ${revision}: ${remedy}`);
   });
 }
 
-function exitForWrite(cause: Error): never {
-  const outcome =
-    cause instanceof TransferError ? '. Nothing was written' : ': a part may be written; the same command continues';
-  throw new Exit(ExitCode.Error, cause.message + outcome, { cause });
+function exitForPlan(cause: Error): never {
+  if (cause instanceof CompactedError || failedWith(cause, 'Compacted', 'FutureRev'))
+    throw new Exit(ExitCode.Error, `${cause.message}: repeat the dry run, without --plan and --apply`, { cause });
+  throw cause instanceof TransferError
+    ? new Exit(ExitCode.Error, `${cause.message}. Nothing was written`, { cause })
+    : cause;
 }
 
-function describe(
-  { key, action, wanted, endedLease }: Difference,
-  choice: EndedLeases,
-  ttlOf: (id: bigint) => number,
-): string {
-  const details = action === 'skip' || wanted === undefined ? [] : [`${wanted.value.length} bytes`];
-  if (endedLease !== undefined) {
-    const outcome = {
-      skip: '',
-      grant: ` and is granted again for ${ttlOf(endedLease)} s`,
-      detach: ', and it gets none',
-    };
-    details.push(`its lease ${endedLease.toString(16)} has ended${outcome[choice]}`);
-  } else if (wanted !== undefined && wanted.lease !== 0n) details.push(`lease ${wanted.lease.toString(16)}`);
-  return `${action.padEnd(6)}  ${shown(key)}${details.length === 0 ? '' : `  (${details.join(', ')})`}`;
+function describe({ key, kind, value, lease }: Change, hasEnded: boolean, ttlOf: (id: string) => number): string {
+  const details = value === undefined ? [] : [`${value.length} bytes`];
+  if (!lease) details.push(...(hasEnded ? ['its lease has ended, and it gets none'] : []));
+  else
+    details.push(
+      hasEnded ? `its lease ${lease} has ended and is granted again for ${ttlOf(lease)} s` : `lease ${lease}`,
+    );
+  return `${ACTIONS[kind]}  ${shown(key)}${details.length === 0 ? '' : `  (${details.join(', ')})`}`;
 }
 
-function summarize({ differences, unchanged, revision }: UndoPlan, backupRevision: number): string {
-  const counts = (['create', 'change', 'delete', 'skip'] as const).map(
-    (kind) => `${differences.filter(({ action }) => action === kind).length} to ${kind}`,
-  );
-  return `From revision ${revision} of the cluster to ${backupRevision} of the backup: ${counts.join(', ')}, ${unchanged} equal`;
+/** The keys that are left out, the counts, and the flags that would include those keys. */
+function summarize({ changes, expired, leased, tooLarge }: Comparison, title: string): readonly string[] {
+  const included = new Set([...changes.map(({ key }) => key), ...tooLarge]);
+  const [ended, released] = [expired, leased].map((keys) => keys.filter((key) => !included.has(key))) as [Key[], Key[]];
+  const skipped = [
+    ...ended.map((key) => `skip    ${shown(key)}  (its lease has ended)`),
+    ...released.map((key) => `skip    ${shown(key)}  (it had a lease, and is deleted or has another one)`),
+    ...tooLarge.map((key) => `skip    ${shown(key)}  (too near the request limit)`),
+  ];
+  const counts = countsOf(changes);
+  return [
+    ...skipped,
+    `${title}: ${counts.new} to create, ${counts.changed} to change, ${counts.deleted} to delete, ${skipped.length} to skip, ${counts.equal} equal`,
+    ...(ended.length > 0 ? ['To put back keys whose lease has ended, give --ended-leases=grant or detach'] : []),
+    ...(released.length > 0
+      ? ['To give keys their earlier lease, which takes a released lock again, give --recreate-leased']
+      : []),
+  ];
 }
 
 function shown(key: string): string {

@@ -1,3 +1,4 @@
+import { stat } from 'node:fs/promises';
 import { restoreSnapshot } from '@kontiki/datadir/offline';
 import { formatTime } from '../../backup/format-time.js';
 import { fetchPoint } from '../../backup/locations/fetch-point.js';
@@ -15,7 +16,7 @@ import { newMemberOptions } from '../offline/snapshot.js';
 import { withReasons } from './exit-with.js';
 
 const DIRECTORY_FLAGS = [...newMemberFlags.map(({ name }) => name), 'bump-revision', 'mark-compacted', 'users-from'];
-const CLUSTER_FLAGS = ['prefix', 'exact-key', 'apply', 'plan', 'ended-leases'];
+const CLUSTER_FLAGS = ['prefix', 'exact-key', 'apply', 'plan', 'ended-leases', 'recreate-leased', 'show-secrets'];
 
 export const restore: Run = withReasons(async (invocation) => {
   const { flags } = invocation;
@@ -23,6 +24,12 @@ export const restore: Run = withReasons(async (invocation) => {
   const unused = (isIntoCluster ? DIRECTORY_FLAGS : CLUSTER_FLAGS).find((name) => flags.isSet(name));
   if (unused !== undefined)
     throw badArguments(`--${unused} ${isIntoCluster ? 'does not go with' : 'needs'} --into-cluster`);
+  if ((await stat(flags.text('from')).catch(() => undefined))?.isFile()) {
+    const command = isIntoCluster ? 'kv restore --prefix PREFIX --snapshot' : 'snapshot restore';
+    throw badArguments(
+      `${flags.text('from')} is a file, and a backup is a directory. For a snapshot, use "${invocation.host.name} ${command} ${flags.text('from')}"`,
+    );
+  }
   if (!isIntoCluster) return restoreDirectory(invocation);
   await (await import('./into-cluster.js')).restoreIntoCluster(invocation);
 });

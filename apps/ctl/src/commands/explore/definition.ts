@@ -28,7 +28,7 @@ The exit code is 1 if a member does not answer. The clients of the others are pr
 `;
 const HISTORY_DESCRIPTION = `
 Prints a line for each change since the last compaction: its revision, time, type and key, the start of the value, and
-the author. To undo a change, give the revision before it to "kv restore".
+the author. To take a change back, give its revision to "kv undo".
 
 A time with ~ is an estimate. Times need a member whose web console is on. Authors also need --audit-log on the members,
 and with authentication a password login with the role root. A certificate that logs in, such as that of "cluster init",
@@ -94,11 +94,12 @@ export const exploreCommands: readonly Command[] = [
     takesKey: true,
     summary: 'Lists the changes of a key or a prefix, newest first, including deletes',
     description: HISTORY_DESCRIPTION,
-    examples: 'kontikictl history app/colour\nkontikictl history --prefix app/ --limit 200',
+    examples: 'kontikictl history app/colour\nkontikictl history --prefix app/ --only-deletes',
     group,
     isAddition: true,
     flags: [
       { name: 'limit', type: 'int', initial: 50, usage: 'maximum number of changes (0: all)' },
+      { name: 'only-deletes', type: 'bool', usage: 'list only deletes' },
       { name: 'prefix', type: 'bool', usage: 'list the changes of all keys that begin with <key>' },
       SHOW_SECRETS,
     ],

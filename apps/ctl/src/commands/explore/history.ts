@@ -1,4 +1,4 @@
-import { CompactedError, type KeyChange } from '@kontiki/transfer';
+import { CompactedError, type KeyChange, TransferError } from '@kontiki/transfer';
 import type { Run } from '../../command-line/command.js';
 import { historyJson, historyLine } from '../../printers/history-lines.js';
 import { badArguments, Exit, ExitCode } from '../../process/exit.js';
@@ -22,10 +22,11 @@ export const history: Run = async (invocation) => {
   const target = keyOrPrefix(invocation);
   if (flags.number('limit') < 0) throw badArguments('--limit is a number of changes, or 0 for all');
   const limit = flags.number('limit') || Number.POSITIVE_INFINITY;
+  const hasOnlyDeletes = flags.isOn('only-deletes');
   await withSession(invocation, async ({ session, limited }) => {
     const format = flags.text('write-out');
     if (format !== 'simple' && format !== 'json') throw badArguments(`history prints simple or json, not ${format}`);
-    const changes = readChanges(session, target, limited);
+    const changes = readChanges(session, target, { ...limited, hasOnlyDeletes });
     const read = (): ReturnType<typeof changes.next> => changes.next().catch(exitForRead);
     let next = await read();
     const origins = await openOrigins(session, limited.timeoutMs);
@@ -51,23 +52,27 @@ export const history: Run = async (invocation) => {
       await host.stdout.flushed();
       last = page.at(-1);
     }
-    await changes.return(0);
+    await changes.return(undefined);
     const say = (text: string): void => (format === 'json' ? host.stderr : host.stdout).write(`${text}\n`);
-    if (!next.done) say('There are more changes: --limit 0 lists all.');
-    else if (next.value === 1) say(count === 0 ? 'There are no changes.' : 'There are no earlier changes.');
-    else say(`The history begins at revision ${next.value}: earlier changes are compacted.`);
-    if (next.done && last !== undefined && last.revision < next.value)
-      say(`To read or restore the value of revision ${last.revision}, use --rev ${next.value}.`);
+    const end = next.done ? next.value : undefined;
+    const what = hasOnlyDeletes ? 'deletes' : 'changes';
+    if (end === undefined) say(`There are more ${what}: --limit 0 lists all.`);
+    else if (end.oldest === 1) say(`There are no ${count === 0 ? '' : 'earlier '}${what}.`);
+    else say(`The history begins at revision ${end.oldest}: earlier changes are compacted.`);
+    if (end?.endsWithKept && last!.revision < end.oldest)
+      say(`To read or restore the value of revision ${last!.revision}, use --rev ${end.oldest}.`);
+    const hint = `To take a change back: ${host.name} kv undo REVISION`;
+    if (hasOnlyDeletes && count > 0) say(hint);
     if (!host.stderr.isTerminal) return;
     if (count === 0 && 'key' in target) host.stderr.write('For the keys in a folder, add --prefix.\n');
     if (count === 0) return;
     if (origins.missing !== undefined) host.stderr.write(`${MISSING[origins.missing]}\n`);
-    const restore = `${host.name} kv restore ${'key' in target ? 'KEY' : '--prefix PREFIX'} --rev REVISION`;
-    host.stderr.write(`To undo a change, restore the revision before it: ${restore}\n`);
+    if (!hasOnlyDeletes) host.stderr.write(`${hint}\n`);
   });
 };
 
 function exitForRead(cause: unknown): never {
+  if (cause instanceof TransferError) throw new Exit(ExitCode.Error, cause.message, { cause });
   if (!(cause instanceof CompactedError)) return exitWith()(cause);
   throw new Exit(ExitCode.Error, `a compaction has interrupted the list: ${cause.message}. Repeat the command`, {
     cause,

@@ -3,6 +3,7 @@ import type { Command } from '../../command-line/command.js';
 import type { Flag } from '../../command-line/flag.js';
 import { GROUPS } from '../groups.js';
 import { SHOW_SECRETS } from '../show-secrets.js';
+import { SNAPSHOT_FLAGS } from './snapshot-flags.js';
 
 const EXPORT_DESCRIPTION = `
 Prints the keys at one revision. The default format, kontiki, can represent any key and value. The json and yaml formats
@@ -20,13 +21,32 @@ command resumes an interrupted import. No key is deleted.
 `;
 
 const RESTORE_DESCRIPTION = `
-Gives a key, or all keys with a prefix, the values and leases that they had at a revision. To undo a change, find its
-revision with "history", and restore the revision before it. Without --apply, the command only prints its plan.
+Gives a key, or all keys with a prefix, the values and leases that they had at a revision, or in a snapshot. That
+reverts all later changes of these keys; "kv undo" takes back only one. Without --apply, the command only prints its plan.
 
 Keys that were created later are kept. A key that had no lease gets none. A key that had a lease is left out if that has
 ended, or if the key is now deleted or has another lease, because a restored lock would block or displace others.
 Repeating the command resumes an interrupted restore.
 `;
+
+const UNDO_DESCRIPTION = `
+Reverts the keys that a revision has created, changed or deleted, in all folders. "history" lists the revisions. Keys that
+anybody has touched since are left as they are, and listed. Without --apply, the command only prints its plan.
+
+A created key is deleted only if all keys that the revision has deleted come back, so a moved value is never lost. A user
+who may not read all keys needs --prefix. Leases are treated as in "kv restore". Repeating the command resumes an
+interrupted undo.
+`;
+
+const APPLY: Flag = { name: 'apply', type: 'bool', usage: 'write the changes' };
+const LEASE_FLAGS: readonly Flag[] = [
+  { name: 'recreate-expired', type: 'bool', usage: 'restore keys whose earlier lease has ended; they never expire' },
+  {
+    name: 'recreate-leased',
+    type: 'bool',
+    usage: 'give keys their earlier lease even if they are deleted or have another one',
+  },
+];
 
 const onConflict = (action: string): Flag => ({
   name: 'on-conflict',
@@ -37,7 +57,7 @@ const onConflict = (action: string): Flag => ({
 
 export const kvCommand: Command = {
   use: 'kv <subcommand>',
-  summary: 'Exports keys to a file, imports them, and restores earlier values',
+  summary: 'Exports keys to a file, imports them, and takes changes back',
   group: GROUPS.additions,
   isAddition: true,
   commands: [
@@ -95,27 +115,35 @@ export const kvCommand: Command = {
       use: 'restore <key>',
       summary: 'Brings a key or a prefix back to an earlier revision',
       description: RESTORE_DESCRIPTION,
-      examples: 'kontikictl kv restore app/colour --rev 41\nkontikictl kv restore --prefix app/ --rev 41 --apply',
+      examples:
+        'kontikictl kv restore app/colour --rev 41\nkontikictl kv restore --prefix app/ --rev 41 --apply\nkontikictl kv restore --prefix app/ --snapshot monday.db --skip-existing',
       takesKey: true,
       flags: [
-        { name: 'apply', type: 'bool', usage: 'write the changes' },
+        APPLY,
         { name: 'delete-newer', type: 'bool', usage: 'delete the keys that did not exist at the revision' },
         onConflict('restore'),
         { name: 'prefix', type: 'bool', usage: 'restore all keys that begin with <key>' },
-        {
-          name: 'recreate-expired',
-          type: 'bool',
-          usage: 'restore keys whose earlier lease has ended; they never expire',
-        },
-        {
-          name: 'recreate-leased',
-          type: 'bool',
-          usage: 'give keys their earlier lease even if they are deleted or have another one',
-        },
-        { name: 'rev', type: 'int', usage: 'the revision to go back to (required)' },
+        ...LEASE_FLAGS,
+        { name: 'rev', type: 'int', usage: 'the revision to go back to (required without --snapshot)' },
         SHOW_SECRETS,
+        { name: 'skip-existing', type: 'bool', usage: 'only create keys, and never change one that exists' },
+        { name: 'snapshot', type: 'string', usage: 'take the keys from this file of "snapshot save"' },
+        ...SNAPSHOT_FLAGS,
       ],
       load: async () => (await import('./restore.js')).restore,
+    },
+    {
+      use: 'undo <revision>',
+      summary: 'Takes back the change of one revision, and keeps later ones',
+      description: UNDO_DESCRIPTION,
+      examples: 'kontikictl kv undo 42\nkontikictl kv undo 42 --apply',
+      flags: [
+        APPLY,
+        { name: 'prefix', type: 'string', takesKey: true, usage: 'only keys with this prefix; deletes no key' },
+        ...LEASE_FLAGS,
+        SHOW_SECRETS,
+      ],
+      load: async () => (await import('./undo.js')).undo,
     },
   ],
 };

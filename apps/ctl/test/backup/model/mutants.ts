@@ -56,9 +56,9 @@ const MUTANTS: Readonly<Record<string, readonly Change[]>> = {
     ['command-line/flag.ts', 'return { value: [text] }', 'return { value: splitList(text) }'],
   ],
   'an undo is silent about keys that changed after its dry run': [
-    ['backup/undo.ts', '!isAsShown(difference)', 'false'],
+    ['backup/into-cluster.ts', '...plan.changedSince, ...released]', '...released]'],
   ],
-  'a second undo brings a deleted key back': [['backup/undo.ts', '!touched.has(key) &&', '']],
+  'a second undo brings a deleted key back': [['backup/into-cluster.ts', ', seenAt: revision }', ' }']],
   'the service does not notice that its files are gone': [['backup-run.ts', 'if (!isCurrent ||', 'if (true ||']],
   'an empty cluster becomes the latest point': [['find-point.ts', 'if (further === undefined)', 'if (true)']],
   'a count removes the last point of a history': [['retention.ts', '[...periodic, ...ends]', 'periodic']],

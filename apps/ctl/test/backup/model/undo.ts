@@ -2,16 +2,17 @@
  * An undo on the model cluster, with other writers between its dry run and each of two runs with `--apply`.
  */
 import assert from 'node:assert/strict';
-import { rpc } from '@kontiki/proto';
 import { type Random, toLatin1 } from '@kontiki/std';
+import type { Store, StoredKey } from '@kontiki/transfer';
+import { compareWithPoint } from '../../../src/backup/into-cluster.js';
 import { BackupReader } from '../../../src/backup/read/backup-reader.js';
-import { isSelected } from '../../../src/backup/read/key-selection.js';
 import { readKeys } from '../../../src/backup/read/prefix-state.js';
 import { openPoint, type PointOptions } from '../../../src/backup/read/restore-point.js';
-import { type ApplyOptions, applyUndo, planUndo } from '../../../src/backup/undo.js';
 import { Flags } from '../../../src/command-line/flag.js';
 import { backupCommand } from '../../../src/commands/backup/definition.js';
 import { selectorsOf } from '../../../src/commands/backup/flag-values.js';
+import { leaseHexOf, leaseIdOf } from '../../../src/formats/lease-hex.js';
+import { writePlan } from '../../../src/keys/write-plan.js';
 import { keysOf, toKeyValue } from './cluster-state.js';
 import type { ModelCluster, Write } from './model-cluster.js';
 import type { World } from './world.js';
@@ -35,22 +36,26 @@ export async function checkUndo(world: World, at: PointOptions, random: Random, 
   const wanted = await readKeys(point, selectors);
   const since = (revision: number): readonly string[] =>
     cluster.state.history.filter(({ modRevision }) => modRevision > revision).map(({ key }) => key);
-  const options: ApplyOptions = {
-    session: { call: async (method, request) => answer(cluster, method.path, request) as never },
-    limits: {},
+  const store = storeOf(cluster);
+  const options = {
     selectors,
     endedLeases: 'detach',
-    ttlOf: () => 1,
-    touchedKeys: async (some, after) => new Set(since(after).filter((key) => isSelected(Buffer.from(key), some))),
-  };
-  const shown = await planUndo(options, wanted, 0);
+    recreatesLeased: true,
+    grantLease: () => assert.fail('no lease is granted'),
+    clusterId: 1n,
+    revision: cluster.state.revision,
+  } as const;
+  const shown = (await compareWithPoint(store, point, options)).shown.changes.filter(({ kind }) => kind !== 'equal');
   for (let run = 0; run < 2; run++) {
     for (let writes = random.int(3); writes > 0; writes--) write();
-    if (run === 1 && shown.differences.length > 0) cluster.write([{ key: shown.differences[0]!.key }]);
-    const [before, touched] = [cluster.state.revision, since(shown.revision)];
-    const conflicts = await applyUndo(options, wanted, await planUndo(options, wanted, shown.revision));
+    if (run === 1 && shown.length > 0) cluster.write([{ key: shown[0]!.key }]);
+    const [before, touched] = [cluster.state.revision, since(options.revision)];
+    const plan = await (await compareWithPoint(store, point, options)).plan();
+    const { ending, changed } = await writePlan(store, plan, 'skip', {});
+    assert.equal(ending, 'complete');
+    const conflicts = [...plan.changedSince, ...changed.map(({ key }) => key)];
     for (const key of since(before)) {
-      assert(isMeant(key) && shown.differences.some((each) => each.key === key), `the undo has written ${key}`);
+      assert(isMeant(key) && shown.some((each) => each.key === key), `the undo has written ${key}`);
       assert(!touched.includes(key), `the undo has overwritten a change of ${key}`);
     }
     const keys = keysOf(cluster.state.history);
@@ -61,27 +66,43 @@ export async function checkUndo(world: World, at: PointOptions, random: Random, 
   }
 }
 
-function answer(cluster: ModelCluster, path: string, request: unknown): unknown {
-  const { history, leases, revision: latest } = cluster.state;
-  if (path.endsWith('TimeToLive')) return { TTL: leases.get((request as rpc.LeaseTimeToLiveRequest).ID) ?? -1 };
-  if (path.endsWith('Range')) {
-    const { key, rangeEnd, revision } = rpc.RangeRequest.create(request as never);
-    const [start, end] = [toLatin1(key), toLatin1(rangeEnd) || `${toLatin1(key)}\0`];
-    const versions = keysOf(history.filter(({ modRevision }) => modRevision <= (revision || latest))).values();
-    const kvs = [...versions].filter((version) => start <= version.key && version.key < end).map(toKeyValue);
-    return { header: { revision: latest }, kvs, more: false };
-  }
-  const { compare, success } = rpc.TxnRequest.create(request as never);
-  const keys = keysOf(history);
-  const succeeded = compare.every(
-    ({ key, targetUnion }) => (keys.get(toLatin1(key))?.modRevision ?? 0) === targetUnion!.value,
-  );
-  const writes = success.map(({ request: operation }): Write => {
-    const { key, value, lease } = operation!.value as rpc.PutRequest;
-    return operation!.$case === 'requestPut'
-      ? { key: toLatin1(key), value: toLatin1(value), lease }
-      : { key: toLatin1(key) };
-  });
-  if (succeeded) cluster.write(writes);
-  return { succeeded };
+/** The model cluster for the engine that restores keys. */
+function storeOf(cluster: ModelCluster): Store {
+  const at = (revision = 0): StoredKey[] =>
+    [...keysOf(cluster.state.history.filter(({ modRevision }) => modRevision <= (revision || Infinity))).values()]
+      .map((version) => toKeyValue(version))
+      .map((kv) => ({ ...kv, key: toLatin1(kv.key), value: toLatin1(kv.value), lease: leaseHexOf(kv.lease) }))
+      .sort((a, b) => (a.key < b.key ? -1 : 1));
+  return {
+    limits: async () => ({ maxRequestBytes: undefined, maxTxnOps: 2, freeBytes: undefined, isRestricted: false }),
+    async range(from, end, { revision }) {
+      const kvs = at(revision).filter(({ key }) => from <= key && key < end);
+      return { kvs, hasMore: false, count: kvs.length, revision: cluster.state.revision };
+    },
+    read: async (keys, options) => at(options?.revision).filter(({ key }) => keys.includes(key)),
+    hasLease: async (id) => cluster.state.leases.has(leaseIdOf(id)),
+    async write({ conditions, operations }) {
+      const keys = keysOf(cluster.state.history);
+      if (!conditions.every(({ key, revision }) => (keys.get(key)?.modRevision ?? 0) === revision)) return undefined;
+      cluster.write(
+        operations.map(({ key, ...operation }): Write => {
+          if (operation.type === 'delete') return { key };
+          const lease = operation.lease === undefined ? keys.get(key)!.lease : leaseIdOf(operation.lease);
+          return { key, value: operation.value, lease };
+        }),
+      );
+      return cluster.state.revision;
+    },
+    async *watch(_, first) {
+      const versions = cluster.state.history.filter(({ modRevision }) => modRevision >= first);
+      const changes = versions.map(({ key, modRevision: revision }) => ({
+        key,
+        revision,
+        kind: 'changed' as const,
+        size: 0,
+        start: '',
+      }));
+      yield { changes, progress: cluster.state.revision };
+    },
+  };
 }

@@ -1,0 +1,47 @@
+import { toLatin1 } from '@kontiki/std';
+import { planUndo, readWrites, TransferError } from '@kontiki/transfer';
+import type { Run } from '../../command-line/command.js';
+import { toBytes } from '../../formats/text.js';
+import { badArguments } from '../../process/exit.js';
+import { failedWith } from '../../session/error-kinds.js';
+import { withSession } from '../with-session.js';
+import { afterCompaction, carryOut, keyList, leaseChoicesOf } from './carry-out.js';
+import { connectedStore } from './flag-values.js';
+
+export const undo: Run = async (invocation) => {
+  const { args, flags, host } = invocation;
+  if (args.length !== 1 || !/^[1-9]\d{0,14}$/.test(args[0]!))
+    throw badArguments(`kv undo takes the revision of one change, which "${host.name} history" lists`);
+  const revision = Number(args[0]);
+  const folder = toLatin1(toBytes(flags.text('prefix')));
+  await withSession(invocation, async (connected) => {
+    const store = connectedStore(connected, flags);
+    await carryOut(invocation, store, {
+      name: 'undo',
+      onConflict: 'skip',
+      async plan(options) {
+        const writes = await readWrites(store, revision, { folder, isFolderOnly: true });
+        if (writes.length === 0)
+          host.stdout.write(`Revision ${revision} has changed no key${folder === '' ? '' : ' with this prefix'}\n`);
+        return planUndo(store, { writes, ...leaseChoicesOf(flags) }, options);
+      },
+      remedyFor(error) {
+        const code = error instanceof TransferError ? error.code : undefined;
+        if (code === 'transfer.undo.compacted') return afterCompaction(host.name);
+        if (code === 'transfer.undo.tooMany') return ', or name one with --prefix';
+        return failedWith(error, 'PermissionDenied')
+          ? '. With --prefix, name keys that your user may read and write'
+          : '';
+      },
+      notesOn: ({ changedSince, kept }) => [
+        ...keyList(`Left as they are, because they were touched after revision ${revision}`, changedSince),
+        ...keyList(
+          folder === ''
+            ? 'Not deleted, because they may hold the value of a key that does not come back'
+            : 'Not deleted with --prefix, because they may hold the value of a key outside it',
+          kept,
+        ),
+      ],
+    });
+  });
+};

@@ -1,0 +1,97 @@
+/* Replays the history of a cluster with a watch. */
+import { isServerError } from '../actions/refusals.js';
+import type { Key } from '../bytes.js';
+import { TransferError } from '../messages.js';
+import type { KeyChange, KeyRange, Store } from '../store.js';
+
+/** The revisions from `first` to `last`, both inclusive. */
+export interface RevisionSpan {
+  readonly first: number;
+  readonly last: number;
+}
+
+export interface ReplayOptions {
+  readonly signal?: AbortSignal;
+}
+
+export type History = Pick<Store, 'watch' | 'hasExactProgress'>;
+
+export const ALL_KEYS: KeyRange = { from: '\0', end: '\0' };
+
+/** A watch has needed a revision that a compaction has removed. */
+export class CompactedError extends Error {
+  override readonly name = 'CompactedError';
+  /** The oldest revision that can be read. */
+  readonly oldest: number;
+
+  constructor(oldest: number) {
+    super(`revisions before ${oldest} are compacted`);
+    this.oldest = oldest;
+  }
+}
+
+/**
+ * Yields exactly the changes of a span, in order. It ends only when the server has proved that there are no others.
+ *
+ * @param span  must not reach beyond the current revision
+ * @throws CompactedError, TransferError, or the errors of the store
+ */
+export async function* replay(
+  store: History,
+  range: KeyRange,
+  { first, last }: RevisionSpan,
+  { signal }: ReplayOptions = {},
+): AsyncGenerator<KeyChange, void> {
+  if (first > last || last <= 1) return;
+  const isExact = (await store.hasExactProgress?.()) ?? true;
+  // Without exact progress only the events themselves prove it: each revision has one, if all keys are watched.
+  const watched = isExact ? { ...range, from: range.from || '\0' } : ALL_KEYS;
+  let reached = 0;
+  try {
+    for await (const { changes, progress = 0, compacted = 0 } of store.watch(watched, first, signal)) {
+      if (compacted > 0) throw new CompactedError(compacted);
+      for (const change of changes) {
+        reached = change.revision;
+        if (reached > last) return;
+        if (change.key >= range.from && (range.end === '\0' || change.key < range.end)) yield change;
+      }
+      if (progress >= last && (isExact || reached === last)) return;
+    }
+  } catch (error) {
+    throw !isExact && isServerError(error, 'PermissionDenied') ? new TransferError('transfer.history.unproven') : error;
+  }
+  signal?.throwIfAborted();
+  throw new TransferError('transfer.history.ended');
+}
+
+/**
+ * Finds the keys that were written or deleted after a revision. A key that is absent now may have been put and deleted
+ * again, which no read shows.
+ *
+ * @param since  the revision for each key
+ */
+export async function findTouched(
+  store: History & Pick<Store, 'range'>,
+  since: ReadonlyMap<Key, number>,
+  options: ReplayOptions,
+): Promise<ReadonlySet<Key>> {
+  const touched = new Set<Key>();
+  const keys = [...since.keys()].sort();
+  if (keys.length === 0) return touched;
+  const first = [...since.values()].reduce((a, b) => Math.min(a, b)) + 1;
+  const { revision: last } = await store.range(keys[0]!, `${keys[0]}\0`, { limit: 1, keysOnly: true });
+  const search = async (part: readonly Key[]): Promise<void> => {
+    const range = { from: part[0]!, end: `${part.at(-1)}\0` };
+    try {
+      for await (const { key, revision } of replay(store, range, { first, last }, options))
+        if (revision > (since.get(key) ?? last)) touched.add(key);
+    } catch (error) {
+      // The user may not read some of the keys between these.
+      if (part.length === 1 || !isServerError(error, 'PermissionDenied')) throw error;
+      await search(part.slice(0, part.length >> 1));
+      await search(part.slice(part.length >> 1));
+    }
+  };
+  await search(keys);
+  return touched;
+}
