@@ -77,7 +77,7 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
   'packages/rules': ['bcryptjs', 'jose'],
   // Parts of the server, with its dependencies.
   'packages/daemon': ['ws', 'yaml'],
-  'packages/transfer': PARSERS,
+  'packages/transfer': ['diff', ...PARSERS],
   ...Object.fromEntries(
     ['cluster', 'datadir', 'proxy', 'rafthttp'].map((name) => [`packages/${name}`, ['bcryptjs', 'jose', 'ws', 'yaml']]),
   ),
