@@ -51,9 +51,6 @@ it.each(['.env', 'a.properties', 'a.ini', 'php.ini'])('takes the last value in %
 
 it.each([
   ['a.ini', 'a = %(b)s/c', 'reference'],
-  ['my.cnf', '[a]\npassword = b#c', 'cut'],
-  ['grafana.ini', 'colour = #fff', 'cut'],
-  ['php.ini', 'a = b;c', 'cut'],
   ['my.cnf', '!include other.cnf', 'include'],
 ])('warns about %s: %j', async (name, file, id) => {
   expect((await readImportFile(encodeText(file), { name })).notes).toEqual([{ id: `transfer.note.${id}`, count: 1 }]);
@@ -81,9 +78,8 @@ describe('a file with Spring profiles', () => {
     expect(await read('a.properties', file, { profile: 'dev' })).toEqual({ 'a[0]': '3' });
   });
 
-  it('is refused unless it has the chosen profile', async () => {
-    for (const profile of ['', 'prd'])
-      await expect(read('a.yml', yaml, { profile })).rejects.toThrow('default, prod, test, eu, us');
+  it('is refused without a profile', async () => {
+    await expect(read('a.yml', yaml)).rejects.toThrow('default, prod, test, eu, us');
     await expect(read('.env', 'A=1', { profile: 'prod' })).rejects.toThrow('no profiles');
     await expect(read('a.yml', on('a & b | c'), { profile: 'a' })).rejects.toThrow('line 2');
   });

@@ -1,4 +1,3 @@
-import { fromBytes } from './bytes.js';
 import { TransferError } from './messages.js';
 
 /** Bytes that are decoded at once while the first invalid one is searched. */
@@ -27,17 +26,6 @@ export function decodeFile(bytes: Uint8Array): string {
 /** The first characters of a file, whether it is valid or not. */
 export function decodeStart(bytes: Uint8Array): string {
   return new TextDecoder(encodingOf(bytes)).decode(bytes.subarray(0, STRIDE));
-}
-
-/**
- * The text of a file in ISO-8859-1; `undefined` if it has a byte-order mark, the control characters that are letters in
- * Windows-1252, or a character of UTF-8 among the others.
- */
-export function decodeLatin1(bytes: Uint8Array): string | undefined {
-  const text = fromBytes(bytes);
-  return encodingOf(bytes) !== 'utf-8' || /[\0\x80-\x9f]|[\xc2\xc3][\xa0-\xbf]|^\xef\xbb\xbf/.test(text)
-    ? undefined
-    : text;
 }
 
 function encodingOf([first, second]: Uint8Array): string {

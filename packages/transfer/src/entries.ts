@@ -21,7 +21,15 @@ export interface Note {
   readonly keys?: string;
 }
 
+/** A value that the format reads differently from how it was probably meant. */
+export interface Doubt {
+  readonly kind: 'cut' | 'path';
+  readonly line: number;
+}
+
 const MAX_NOTED_KEYS = 10;
+/** A drive with a single backslash, and the rest of the path. `.properties` may escape the colon. */
+const WINDOWS_PATH = /\b[A-Z]\\?:\\[^\\\s"'][^\s"']*/i;
 
 /** Collects the keys of a file, whatever its format is. */
 export class Entries {
@@ -30,6 +38,8 @@ export class Entries {
   #all: Entry[] = [];
   readonly #notes = new Map<MessageId, number>();
   readonly #repeated = new Set<Key>();
+  readonly #profiles = new Set<Key>();
+  #doubt: Doubt | undefined;
 
   /** @param file  its size in bytes; or, for a part of a file, the budget of the whole */
   constructor(file: number | Budget) {
@@ -44,7 +54,6 @@ export class Entries {
   /** @throws TransferError */
   add(key: Key, value: string, line: number, isLeased = false): void {
     this.budget.spend(key.length + value.length);
-    if (value[1] === ':' && /^[A-Z]:[\b\t\n\f\r]/i.test(value)) this.note('transfer.note.path');
     if (this.#all.push({ key, value, line, ...(isLeased && { isLeased }) }) > MAX_KEYS)
       throw new TransferError('transfer.keyCount', { max: MAX_KEYS });
   }
@@ -65,6 +74,28 @@ export class Entries {
     this.#notes.set(id, (this.#notes.get(id) ?? 0) + 1);
   }
 
+  /** The file is refused for its first doubt, unless the user has named the format. */
+  noteDoubt(kind: Doubt['kind'], line: number): void {
+    this.note(`transfer.note.${kind}`);
+    this.#doubt ??= { kind, line };
+  }
+
+  get doubt(): Doubt | undefined {
+    return this.#doubt;
+  }
+
+  /** Doubts a value whose escapes have changed a Windows path. */
+  checkPaths(written: string, value: string, line: number): void {
+    if (written === value) return;
+    const [path] = written.match(WINDOWS_PATH) ?? [];
+    if (path !== undefined && !value.includes(path)) this.noteDoubt('path', line);
+  }
+
+  /** Notes a profile that was chosen, and that the file does not name. */
+  noteProfile(name: string): void {
+    this.#profiles.add(toUtf8(name));
+  }
+
   /** Notes that a later value has replaced a different one. */
   noteRepeated(key: Key): void {
     this.#repeated.add(key);
@@ -80,20 +111,35 @@ export class Entries {
     this.#all = [...byKey.values()];
   }
 
-  /** Takes over the notes of a part, except those that {@link add} makes again. */
+  /**
+   * Lets each document replace the values of earlier ones. Two values in one document both stay.
+   * @param starts  the index in {@link all} at which each document begins
+   */
+  keepLastDocument(starts: readonly number[]): void {
+    const later = new Map<Key, string>();
+    const kept = starts.toReversed().map((start) => {
+      const own = this.#all.splice(start).filter(({ key, value }) => {
+        if ((later.get(key) ?? value) !== value) this.noteRepeated(key);
+        return !later.has(key);
+      });
+      for (const { key, value } of own) later.set(key, value);
+      return own;
+    });
+    this.#all = kept.reverse().flat();
+  }
+
   addNotesOf(part: Entries): void {
-    for (const [id, count] of part.#notes) {
-      if (id !== 'transfer.note.path') this.#notes.set(id, (this.#notes.get(id) ?? 0) + count);
-    }
+    for (const [id, count] of part.#notes) this.#notes.set(id, (this.#notes.get(id) ?? 0) + count);
     for (const key of part.#repeated) this.noteRepeated(key);
+    this.#doubt ??= part.#doubt;
   }
 
   get notes(): readonly Note[] {
-    const notes = [...this.#notes].map(([id, count]) => ({ id, count }));
-    const count = this.#repeated.size;
-    if (count === 0) return notes;
-    const named = [...this.#repeated].slice(0, MAX_NOTED_KEYS).map(nameOf).join(', ');
-    return [...notes, { id: 'transfer.note.repeated', count, keys: count > MAX_NOTED_KEYS ? `${named}, …` : named }];
+    return [
+      ...[...this.#notes].map(([id, count]) => ({ id, count })),
+      ...namingNote('transfer.note.profile', this.#profiles),
+      ...namingNote('transfer.note.repeated', this.#repeated),
+    ];
   }
 
   /** The folder that all keys are in, as the file has them. */
@@ -130,6 +176,12 @@ export class Entries {
     }
     return [...byKey.values()].sort((a, b) => (a.key < b.key ? -1 : 1));
   }
+}
+
+function namingNote(id: MessageId, names: ReadonlySet<Key>): readonly Note[] {
+  const count = names.size;
+  const named = [...names].slice(0, MAX_NOTED_KEYS).map(nameOf).join(', ');
+  return count === 0 ? [] : [{ id, count, keys: count > MAX_NOTED_KEYS ? `${named}, …` : named }];
 }
 
 const MAX_NAMED_BYTES = 200;

@@ -40,12 +40,12 @@ export function notAnOption(line: number): TransferError {
 }
 
 /**
- * Removes a comment, and notes one that may have been meant as part of the value, as in `a#b` or `#fff`.
+ * Removes a comment, and doubts one that may have been meant as part of the value, as in `a#b` or `#fff`.
  * @param start  of the comment; -1 if there is none
  */
-export function cutComment(text: string, start: number, entries: Entries): string {
+export function cutComment(text: string, start: number, line: number, entries: Entries): string {
   if (start < 0) return trimBlanks(text);
   if (/\S/.test(text[start - 1] ?? '') || /^(?:[^=]*=)?\s*[#;]\S$/.test(text.slice(0, start + 2)))
-    entries.note('transfer.note.cut');
+    entries.noteDoubt('cut', line);
   return trimBlanks(text.slice(0, start));
 }

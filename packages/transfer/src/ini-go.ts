@@ -21,14 +21,19 @@ function* parse(text: string, entries: Entries): Generator<Statement> {
     const [head, , quoted, bare] = NAME.exec(content) ?? [];
     if (head === undefined) throw notAnOption(line);
     const name = (quoted ?? bare!).trimEnd();
-    const value = readValue(content.slice(head.length).trimStart(), () => lines[++i], entries);
+    const value = readValue(content.slice(head.length).trimStart(), () => lines[++i], line, entries);
     if (value === undefined) throw new TransferError('transfer.openQuote', { line });
     yield { name: name === '-' ? `#${++unnamed}` : name, value, line };
   }
 }
 
 /** @returns `undefined` if a quote is not closed */
-function readValue(first: string, nextLine: () => string | undefined, entries: Entries): string | undefined {
+function readValue(
+  first: string,
+  nextLine: () => string | undefined,
+  line: number,
+  entries: Entries,
+): string | undefined {
   const parts: string[] = [];
   const [quote] = /^(?:`|""")/.exec(first) ?? [];
   if (quote !== undefined) {
@@ -42,7 +47,7 @@ function readValue(first: string, nextLine: () => string | undefined, entries: E
   for (; last.endsWith('\\'); last = nextLine()?.trim() ?? '') parts.push(last.slice(0, -1));
   if (parts.length > 0) return parts.join('') + last;
   // Ordinary quotes do not protect the comment characters.
-  const value = cutComment(last, last.search(/[#;]/), entries);
-  if (/^(?:"[^"]*|'[^']*)$/.test(value) && /\s/.test(last[value.length] ?? '')) entries.note('transfer.note.cut');
+  const value = cutComment(last, last.search(/[#;]/), line, entries);
+  if (/^(?:"[^"]*|'[^']*)$/.test(value) && /\s/.test(last[value.length] ?? '')) entries.noteDoubt('cut', line);
   return /^(?:"[^"]*"|'[^']*')$/.test(value) ? value.slice(1, -1) : value;
 }

@@ -22,11 +22,13 @@ function* parse(text: string, entries: Entries): Generator<Statement> {
     if (/^!include(?:dir)?\s/.test(content)) entries.note('transfer.note.include');
     else if (content[0] === '[') yield parseHeader(content, line);
     else {
-      const option = cutComment(content, commentStart(content), entries);
+      const option = cutComment(content, commentStart(content), line, entries);
       const [, name, written] = /^([\w.-]+)[ \t]*(?:=(.*))?$/s.exec(option) ?? [];
       if (name === undefined) throw notAnOption(line);
       if (written === undefined) entries.note('transfer.note.noValue');
-      yield { name, value: decode(trimBlanks(written ?? ''), entries), line };
+      const value = decode(trimBlanks(written ?? ''), entries);
+      entries.checkPaths(written ?? '', value, line);
+      yield { name, value, line };
     }
   }
 }

@@ -54,7 +54,7 @@ function readValue(text: string, start: number, line: number, entries: Entries):
     else if (single !== undefined) value += single;
     else {
       const rest = before === "'" ? part : part.replace(/^[ \t]+/, '');
-      const word = cutComment(rest, after === ';' ? rest.length : -1, entries);
+      const word = cutComment(rest, after === ';' ? rest.length : -1, line, entries);
       entries.noteMarks(word);
       value += after === "'" ? rest : rest.slice(0, rest.indexOf(word) + word.length);
     }

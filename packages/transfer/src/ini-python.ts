@@ -36,7 +36,9 @@ function* parse(text: string, entries: Entries, hasInlineComments: boolean): Gen
     const [whole, line] = [trim(source, SPACE), i + 1];
     if (whole === '') open?.lines.push('');
     if (whole === '' || whole[0] === '#' || whole[0] === ';') continue;
-    const content = hasInlineComments ? trim(cutComment(whole, whole.search(/(?<=\s)[#;]/), entries), SPACE) : whole;
+    const content = hasInlineComments
+      ? trim(cutComment(whole, whole.search(/(?<=\s)[#;]/), line, entries), SPACE)
+      : whole;
     const indent = source.indexOf(content[0]!);
     if (open !== undefined && indent > open.indent) {
       open.lines.push(content);

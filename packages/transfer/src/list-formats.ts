@@ -21,7 +21,6 @@ export function readExport(document: Node, entries: Entries): void {
     };
     const isLeased = isSet(fieldOf(item, 'lease'));
     entries.add(bytesOf('key'), bytesOf('value'), item.line, isLeased);
-    if (isLeased) entries.note('transfer.note.lease');
   }
 }
 
@@ -43,7 +42,6 @@ export function readResponse(document: Node, entries: Entries, isChosen: boolean
     checkNames(item, ['key', 'value', 'create_revision', 'mod_revision', 'version', 'lease']);
     const isLeased = isSet(fieldOf(item, 'lease'));
     entries.add(base64Of(fieldOf(item, 'key')), base64Of(fieldOf(item, 'value')), item.line, isLeased);
-    if (isLeased) entries.note('transfer.note.lease');
   }
   if (isSet(fieldOf(document, 'more'))) entries.note('transfer.note.partial');
 }

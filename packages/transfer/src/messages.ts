@@ -25,15 +25,18 @@ export const MESSAGES = {
     'none of the first {max} lines names the columns key and value; put the header key,value in line 1',
   'transfer.csv.quote': 'line {line}: text follows a closing quote; remove it, or write a quote between quotes as ""',
   'transfer.csv.spaces':
-    'line {line}: in CSV the spaces around a cell belong to it; remove them, or put the key in quotes',
+    'line {line}: in CSV the spaces around a cell belong to it; remove them, or put the text in quotes',
   'transfer.csv.twice': 'line {line}: the header, or a column of it, is there twice; remove one of them',
+  'transfer.cut':
+    'line {line}: a # or ; ends the value, but may be meant as part of it; put the value in quotes (backticks for ini-go), or to drop the rest, choose the format {format}',
   'transfer.deep': 'line {line}: more than {max} maps and lists are nested; write the value as a text',
   'transfer.dense':
     'line {line}: so many short values and signs would take too much memory as YAML; convert the file to JSON',
   'transfer.duplicate': 'line {line}: the key {key} has another value in line {first}; remove one of them',
   'transfer.empty': 'the file is empty',
   'transfer.emptyKey': 'line {line}: a key must not be empty',
-  'transfer.encoding': 'line {line}: the file is neither UTF-8 nor UTF-16; save it as UTF-8',
+  'transfer.encoding':
+    'line {line}: the file is neither UTF-8 nor UTF-16; save it as UTF-8, for example with iconv -f ITS-ENCODING -t UTF-8',
   'transfer.env.hash':
     'line {line}: some programs end a value at #, and others do not; put the value in quotes, or a space before a comment',
   'transfer.env.quote':
@@ -65,6 +68,8 @@ export const MESSAGES = {
   'transfer.keyCount': 'the file has more than {max} keys; split it, or copy a whole cluster with a snapshot',
   'transfer.keysOnly':
     'no key has a value, as after get --keys-only; to write empty values nevertheless, choose the format etcd',
+  'transfer.leased':
+    'line {line}: {key} had a lease, as locks and sessions do, and would never expire after an import (such keys: {count}); choose whether they are left out',
   'transfer.lines': 'a file in {format} may have {max} lines; split it, or convert it to JSON',
   'transfer.listValues': 'the values can be text or base64; choose the format plain for text, or consul for base64',
   'transfer.noBreakSpace':
@@ -72,12 +77,13 @@ export const MESSAGES = {
   'transfer.number': 'line {line}: a value without quotes may have {max} characters; put it in quotes',
   'transfer.openQuote': 'line {line}: a quote is not closed; add the closing one, or see whether the file is complete',
   'transfer.parts': 'the file has more than {max} names, values and signs; split it, or convert it to JSON',
+  'transfer.path':
+    'line {line}: the backslashes of a Windows path are read as escapes; write / or \\\\ instead (in .env, use single quotes), or to keep the escapes, choose the format {format}',
   'transfer.prefix':
     'line {line}: the key {key} does not begin with {prefix}; correct the prefix that is removed, or remove the key',
   'transfer.profile':
     'line {line}: Spring applies this part of the file only under a condition; choose the profile with one or more of these names: {choices}',
   'transfer.profile.format': 'a file in {format} has no profiles; leave the profile out',
-  'transfer.profile.unknown': 'the file has no profile {name}; it has: {choices}',
   'transfer.properties.escape': 'line {line}: \\u needs four hexadecimal digits; write a backslash as \\\\',
   'transfer.prefixQuota':
     'the keys would exceed the quota of {prefix} ({flag} {limit}); delete keys there, or have root raise {flag} to at least {needed} with kontikictl quota set',
@@ -123,13 +129,13 @@ export const MESSAGES = {
   'transfer.note.inactive': 'Documents for other profiles or for a cloud platform are left out: {count}',
   'transfer.note.include': 'Lines with !include or !includedir are skipped; import those files separately: {count}',
   'transfer.note.json': 'Lists and empty maps are written as JSON, each in one key: {count}',
-  'transfer.note.latin1': 'The file is not UTF-8, so it is read as ISO-8859-1, as in Java.',
   'transfer.note.lease': 'Keys that had a lease do not get it, so new ones never expire: {count}',
+  'transfer.note.leaseSkipped': 'Keys that had a lease are left out: {count}',
   'transfer.note.noValue': 'Options without a value are written as empty values: {count}',
   'transfer.note.null': 'Nulls are written as empty values: {count}',
   'transfer.note.partial': 'The file is the first part of a longer range: it was read with a limit.',
-  'transfer.note.path':
-    'Values begin like a Windows path, but an escape such as \\t or \\n became a control character: {count}',
+  'transfer.note.path': 'Values have a Windows path whose backslashes are read as escapes: {count}',
+  'transfer.note.profile': 'The file does not name these profiles; check their spelling: {count} ({keys})',
   'transfer.note.quotes': 'Values keep the quotes around them: {count}',
   'transfer.note.reference': 'Values keep references such as %(name)s, which are not replaced: {count}',
   'transfer.note.repeated': 'Names that are set more than once get their last value: {count} ({keys})',

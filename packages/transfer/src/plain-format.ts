@@ -4,6 +4,9 @@ import { MAX_DEPTH } from './limits.js';
 import { TransferError } from './messages.js';
 import { fieldOf, type Mapping, type Node } from './node.js';
 
+/** What becomes of `"C:\temp"`. These formats refuse a backslash that begins no escape. */
+const ESCAPED_PATH = /^[A-Z]:[\p{Cc}\u2028\u2029][\p{L}\p{N}\\]/iu;
+
 /**
  * Reads names and values as people write them. The names of nested maps are joined with slashes.
  *
@@ -44,6 +47,7 @@ export function checkUnambiguous({ fields }: Mapping): void {
 
 /** The bytes that are stored for a node. */
 export function plainValueOf(node: Node, entries: Entries): string {
+  if (node.kind === 'text' && ESCAPED_PATH.test(node.text)) entries.noteDoubt('path', node.line);
   if (node.kind === 'text' || node.kind === 'literal') return utf8Of(node.text, node.line);
   if (node.kind === 'binary') return base64Of(node);
   if (node.kind === 'null') {

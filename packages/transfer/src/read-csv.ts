@@ -13,6 +13,8 @@ interface Header {
   readonly line: number;
   /** As in `key, value`. The spaces before each cell are then skipped. */
   readonly isPadded: boolean;
+  /** As in `value ,key`. Nobody can then tell whether a space at the end of a value belongs to it. */
+  readonly isAligned: boolean;
   /** In lower case. */
   readonly names: readonly string[];
   /** The columns. */
@@ -73,11 +75,9 @@ function headerOf(lines: readonly string[], split: (line: string, delimiter: str
       if (key < 0 || value < 0) continue;
       if (names.lastIndexOf(keyName) !== key || names.lastIndexOf('value') !== value)
         throw new TransferError('transfer.csv.twice', { line });
-      // After `value ,key` nobody can tell whether a space belongs to a value.
-      if (cells[value]!.length !== 'value'.length) throw new TransferError('transfer.csv.spaces', { line });
       const written = split(source, delimiter);
       const isPadded = written[key] !== cells[key] || written[value] !== cells[value];
-      return { delimiter, isPadded, line, names, key, value };
+      return { delimiter, isPadded, isAligned: cells[value]!.length !== 'value'.length, line, names, key, value };
     }
   }
   throw new TransferError('transfer.csv.header', { max: MAX_HEADER_LINE });
@@ -117,7 +117,9 @@ function readRow(cells: readonly Cell[], header: Header, line: number, entries: 
   if (key.text.toLowerCase() === header.names[header.key] && value.text.toLowerCase() === 'value')
     throw new TransferError('transfer.csv.twice', { line });
   if (!key.isQuoted) checkVisible(key.text, line);
-  if (!key.isQuoted && key.text.trim() !== key.text) throw new TransferError('transfer.csv.spaces', { line });
+  const mayBePadding = header.isAligned && !value.isQuoted && value.text.trimEnd() !== value.text;
+  if (mayBePadding || (!key.isQuoted && key.text.trim() !== key.text))
+    throw new TransferError('transfer.csv.spaces', { line });
   if (!value.isQuoted && value.text.trim() !== value.text) entries.note('transfer.note.spaces');
   entries.addText(key.text, value.text, line);
 }

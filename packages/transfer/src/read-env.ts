@@ -39,6 +39,7 @@ export function readEnv(text: string, entries: Entries): void {
       end = endOfLine(start + escaped.length + 1);
       value = escaped.replace(/\\(["\\n])/g, (_, letter: string) => (letter === 'n' ? '\n' : letter));
       entries.note('transfer.note.escapedQuotes');
+      entries.checkPaths(escaped, value, line);
     } else if (quote === '"' || quote === "'" || quote === '`') {
       const close = text.indexOf(quote, start + 1);
       if (close < 0) throw new TransferError('transfer.openQuote', { line });
@@ -47,6 +48,7 @@ export function readEnv(text: string, entries: Entries): void {
         throw new TransferError('transfer.env.quote', { line, last: lineAt(close) });
       value = text.slice(start + 1, close);
       if (quote === '"') value = value.replaceAll('\\n', '\n');
+      entries.checkPaths(text.slice(start + 1, close), value, line);
       if (quote === '"' && value.includes('\\')) entries.note('transfer.note.backslash');
     } else {
       const hash = content.indexOf('#', head.length);

@@ -97,8 +97,8 @@ it('says what is stored differently from how the file has it', async () => {
     (await readImportFile(encodeText(JSON.stringify(file)))).notes.map(({ id, count }) => `${id.slice(14)} ${count}`);
   expect(await notesOf({ a: null, b: [], c: [1], d: { base64: '' } })).toEqual(['null 1', 'json 2', 'base64 1']);
   expect(await notesOf([{ key: 'a', flags: 7, value: '' }])).toEqual(['flags 1']);
-  const kvs = [{ key: 'YQ==', value: 'YQ==', lease: 7 }];
-  expect(await notesOf({ header: HEADER, kvs, more: true })).toEqual(['lease 1', 'partial 1']);
+  const kvs = [{ key: 'YQ==', value: 'YQ==' }];
+  expect(await notesOf({ header: HEADER, kvs, more: true })).toEqual(['partial 1']);
 });
 
 const aliases = (first: string, next: (before: string) => string, levels: number): string =>

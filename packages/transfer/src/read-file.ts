@@ -1,6 +1,6 @@
 import type { Key } from './bytes.js';
-import { decodeFile, decodeLatin1, decodeStart } from './decode-file.js';
-import { Entries, type Entry, type Note } from './entries.js';
+import { decodeFile, decodeStart } from './decode-file.js';
+import { Entries, type Entry, type Note, nameOf } from './entries.js';
 import { EXPORT_MARK, type FileFormat, isLayout, type Layout, type Syntax } from './formats.js';
 import { MAX_ESCAPES, MAX_FILE_BYTES, MAX_LINES, MAX_TEXT_BYTES, MAX_YAML_BYTES } from './limits.js';
 import { hasMoreThan } from './lines.js';
@@ -23,6 +23,8 @@ export interface ReadOptions {
   readonly name?: string;
   /** Default: that of the name, else JSON or YAML. A file that can be read in two ways is refused. */
   readonly format?: FileFormat | undefined;
+  /** Whether keys that had a lease are left out, or written without one. Default: a file with such keys is refused. */
+  readonly skipsLeased?: boolean | undefined;
   /** The active profiles of a Spring file, separated by commas. */
   readonly profile?: string;
   /** Is removed from each key. A key without it is refused. */
@@ -66,7 +68,26 @@ export async function readImportFile(bytes: Uint8Array, options: ReadOptions = {
     ? await readText(bytes, syntax, profiles, entries)
     : await readDocuments(bytes, syntax, isLayout(options.format) ? options.format : undefined, profiles, entries);
   const sorted = entries.sorted(options.stripPrefix ?? '', options.prefix ?? '');
-  return { format, entries: sorted, notes: entries.notes, commonPrefix: entries.commonPrefix };
+  const { doubt, notes, commonPrefix } = entries;
+  if (doubt !== undefined && options.format === undefined) {
+    const named = syntax ?? (beginsAsJson(normalized(decodeFile(bytes))) ? 'json' : 'yaml');
+    throw new TransferError(`transfer.${doubt.kind}`, { line: doubt.line, format: named });
+  }
+  return settleLeases({ format, entries: sorted, notes, commonPrefix }, options.skipsLeased);
+}
+
+/** A lock or a session that is written without its lease would stay for good. */
+function settleLeases(file: ImportFile, skipsLeased: boolean | undefined): ImportFile {
+  const leased = file.entries.filter(({ isLeased }) => isLeased);
+  const [first, count] = [leased[0], leased.length];
+  if (first === undefined) return file;
+  if (skipsLeased === undefined)
+    throw new TransferError('transfer.leased', { line: first.line, key: nameOf(first.key), count });
+  return {
+    ...file,
+    entries: skipsLeased ? file.entries.filter(({ isLeased }) => !isLeased) : file.entries,
+    notes: [{ id: skipsLeased ? 'transfer.note.leaseSkipped' : 'transfer.note.lease', count }, ...file.notes],
+  };
 }
 
 function isText(format: FileFormat | undefined): format is TextSyntax {
@@ -90,7 +111,7 @@ async function readText(
   profiles: readonly string[],
   entries: Entries,
 ): Promise<TextSyntax> {
-  const source = syntax === 'properties' ? decodeProperties(bytes, entries) : decodeFile(bytes);
+  const source = decodeFile(bytes);
   if (hasMoreThan(MAX_LINES, LINE_END, source))
     throw new TransferError('transfer.lines', { format: syntax, max: MAX_LINES });
   if (hasMoreThan(MAX_ESCAPES, /\\/g, source)) throw new TransferError('transfer.parts', { max: MAX_ESCAPES });
@@ -102,18 +123,6 @@ async function readText(
   else if (syntax === 'toml') readPlain(await parseToml(text), entries);
   else readIni(text, syntax === 'ini' ? agreedDialect(text) : syntax, entries);
   return syntax;
-}
-
-/** Java's resource bundles have this rule: UTF-8 if the file is valid in it, else ISO-8859-1. */
-function decodeProperties(bytes: Uint8Array, entries: Entries): string {
-  try {
-    return decodeFile(bytes);
-  } catch (error) {
-    const text = decodeLatin1(bytes);
-    if (text === undefined) throw error;
-    entries.note('transfer.note.latin1');
-    return text;
-  }
 }
 
 async function readDocuments(
@@ -135,14 +144,22 @@ async function readDocuments(
   const documents = await parse(text, syntax);
   const isSpring = profiles.length > 0 || (documents.length > 1 && documents.some((each) => hasCondition(each)));
   const parts = isSpring ? documents.map(() => new Entries(entries.budget)) : [];
+  const starts: number[] = [];
   const [first] = documents.map((document, i) => {
+    starts.push(entries.all.length);
     const layout = chosen ?? layoutOf(document);
     readDocument(document, layout, parts[i] ?? entries, chosen !== undefined);
     return layout;
   });
   if (first === undefined) throw new TransferError('transfer.empty');
   if (isSpring) mergeProfiles(parts, profiles, entries);
+  else if (documents.length > 1 && !beginsAsJson(text) && documents.every(isSettings)) entries.keepLastDocument(starts);
   return first;
+}
+
+/** Whether a document of YAML overrides earlier ones. Objects of Kubernetes are separate things with the same names. */
+function isSettings(document: Node): boolean {
+  return document.kind === 'map' && (fieldOf(document, 'apiVersion') && fieldOf(document, 'kind')) === undefined;
 }
 
 function normalized(text: string): string {

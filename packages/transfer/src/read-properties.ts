@@ -40,7 +40,7 @@ async function documentsOf(text: string, { budget }: Entries): Promise<readonly 
     if (isSeparated) documents.push(new Entries(budget));
     isSeparated = false;
     const entries = documents.at(-1)!;
-    const [start, , , end] = node.range!;
+    const [start, , valueStart, end] = node.range!;
     const [source, line] = [text.slice(start, end), lineAt(start)];
     // Versions of Java disagree on whether a comment can follow.
     if (source.startsWith('\\\n')) throw new TransferError('transfer.shape', { line, expected: 'name=value' });
@@ -52,6 +52,7 @@ async function documentsOf(text: string, { budget }: Entries): Promise<readonly 
     if (/\\(?![tnrfu\n\\ :=#!"'])/.test(source.replaceAll('\\\\', ''))) entries.note('transfer.note.dropped');
     if (/\\[tnrf]/.test(source.replaceAll('\\\\', ''))) entries.note('transfer.note.control');
     if (/[ \t]$/.test(source) && node.value !== '') entries.note('transfer.note.spaces');
+    entries.checkPaths(text.slice(valueStart, end), node.value, line);
     entries.noteMarks(node.value);
     entries.addText(node.key, node.value, line);
   }

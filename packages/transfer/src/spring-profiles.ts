@@ -41,12 +41,13 @@ export function hasCondition(node: Node, path: readonly string[] = []): boolean 
 
 /**
  * Adds the keys that are in effect while the given profiles are active. The conditions themselves are left out.
- * @throws TransferError if no profile is given, or one that the file does not name
+ * @throws TransferError if no profile is given
  */
 export function mergeProfiles(documents: readonly Entries[], profiles: readonly string[], entries: Entries): void {
   checkProfiles(
     documents.flatMap(({ all }) => all),
     profiles,
+    entries,
   );
   const active = activeProfiles(documents, profiles);
   const merged = new Map<string, readonly Entry[]>();
@@ -67,7 +68,7 @@ export function mergeProfiles(documents: readonly Entries[], profiles: readonly 
   for (const { key, value, line } of [...merged.values()].flat()) entries.add(key, value, line);
 }
 
-function checkProfiles(all: readonly Entry[], profiles: readonly string[]): void {
+function checkProfiles(all: readonly Entry[], profiles: readonly string[], entries: Entries): void {
   const named = all.flatMap((entry) => {
     const property = propertyOf(entry.key);
     if (property.startsWith(GROUP)) return [groupOf(entry), ...itemsOf(entry)];
@@ -77,8 +78,7 @@ function checkProfiles(all: readonly Entry[], profiles: readonly string[]): void
   const choices = [...known].slice(0, MAX_NAMED_PROFILES).join(', ');
   if (profiles.length === 0)
     throw new TransferError('transfer.profile', { line: all.find(({ key }) => isCondition(key))?.line ?? 1, choices });
-  const name = profiles.find((each) => !known.has(each));
-  if (name !== undefined) throw new TransferError('transfer.profile.unknown', { name, choices });
+  for (const name of profiles) if (!known.has(name)) entries.noteProfile(name);
 }
 
 /** The given profiles, with those that the file includes and the members of their groups. */

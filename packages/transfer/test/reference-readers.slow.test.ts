@@ -98,8 +98,7 @@ it.skipIf(!hasJava)('.properties has the values of Java (needs a JDK)', async ()
   );
   const pair = sequence(space, fc.oneof(name, part, one('__proto__')), space, one('=', ':', ' ', ''), space, part);
   const file = lines(fc.oneof(pair, pair, part), one('\n', '\r\n', '\r'));
-  const latin1 = file.map((each) => Buffer.from(`${each.replace(/[^\n-\xff]/g, '')}\nlast=\xfc.\n`, 'latin1'));
-  await compare('properties', fc.oneof(file, file, latin1), java);
+  await compare('properties', file, java);
 });
 
 it('.env has the values of Node', async () => {

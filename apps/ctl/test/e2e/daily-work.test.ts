@@ -90,6 +90,16 @@ describe('kv', () => {
     expect((await ctl('kv import -', { stdin: '[db]\nhost = "a"' })).stderr).toContain('toml, ini; add --format');
     const spring = { stdin: 'port: 1\n---\nspring.profiles: dev\nport: 2' };
     expect((await ctl('kv import -', spring)).stderr).toContain('add --profile');
+    const leased = { stdin: '{"kontiki-export": 1, "keys": [{"key": "held", "value": "", "lease": "7"}]}' };
+    expect(await ctl('kv import -', leased)).toMatchObject({
+      code: 1,
+      stderr: expect.stringMatching(/add --skip-leased .* --skip-leased=false/),
+    });
+    expect((await ctl('kv import - --skip-leased', leased)).stdout).toContain('0 new');
+    expect((await ctl('kv import - --skip-leased=false --dry-run', leased)).stdout).toContain('1 new');
+    const path = { stdin: '{"dir": "C:\\temp"}' };
+    expect((await ctl('kv import -', path)).stderr).toMatch(/line 1: .* add --format json\n/);
+    expect((await ctl('kv import - --format json --dry-run', path)).stdout).toContain('1 new');
     expect((await ctl('kv import - --profile dev --dry-run', spring)).stdout).toContain('+ port\n  + 2');
   });
 

@@ -101,7 +101,11 @@ export const kvCommand: Command = {
         },
         SHOW_SECRETS,
         { name: 'skip-existing', type: 'bool', usage: 'only create keys, and never change one that exists' },
-        { name: 'skip-leased', type: 'bool', usage: 'leave out keys that had a lease when they were exported' },
+        {
+          name: 'skip-leased',
+          type: 'bool',
+          usage: 'leave out keys that had a lease; =false writes them without one (default: refuse the file)',
+        },
         {
           name: 'strip-prefix',
           type: 'string',

@@ -37,14 +37,12 @@ export const importCommand: Run = async (invocation) => {
   };
   const prefix = toLatin1(toBytes(flags.text('prefix')));
   const stripPrefix = toLatin1(toBytes(flags.text('strip-prefix')));
-  const [skipsExisting, skipsLeased] = [flags.isOn('skip-existing'), flags.isOn('skip-leased')];
-  const file = await readImportSource(name, host)
-    .then((bytes) => readImportFile(bytes, { name, format, profile: flags.text('profile'), prefix, stripPrefix }))
+  const skipsExisting = flags.isOn('skip-existing');
+  const skipsLeased = flags.isSet('skip-leased') ? flags.isOn('skip-leased') : undefined;
+  const options = { name, format, profile: flags.text('profile'), prefix, stripPrefix, skipsLeased };
+  const { entries, notes } = await readImportSource(name, host)
+    .then((bytes) => readImportFile(bytes, options))
     .catch(refuse);
-  const entries = file.entries.filter(({ isLeased }) => !(skipsLeased && isLeased));
-  const notes = file.notes.filter(({ id }) => !(skipsLeased && id === 'transfer.note.lease'));
-  const leased = file.entries.length - entries.length;
-  if (leased > 0) host.stderr.write(`Keys that had a lease are left out: ${leased}\n`);
   for (const { id, ...values } of notes) host.stderr.write(`${messageText(id, values)}\n`);
 
   await withSession(invocation, async (connected) => {
@@ -70,6 +68,11 @@ export const importCommand: Run = async (invocation) => {
 function refusalOf(error: unknown, file: string): unknown {
   if (!(error instanceof TransferError || error instanceof CallError)) return error;
   const source = error instanceof CallError ? '' : `${file === '-' ? 'standard input' : file}: `;
-  const message = error.message.replace(/choose the (format|profile)(?: of the file$)?/, 'add --$1');
+  const message = error.message
+    .replace(/choose the (format|profile)(?: of the file$)?/, 'add --$1')
+    .replace(
+      /choose whether they are left out$/,
+      'add --skip-leased to leave them out, or --skip-leased=false to write them',
+    );
   return new Exit(ExitCode.Error, `${source}${message}\nNothing was written`, { cause: error });
 }
