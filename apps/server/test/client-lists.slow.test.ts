@@ -1,4 +1,6 @@
 /** `kontikipb.Clients/List`. The steps build on each other: the last one has authentication. */
+import { once } from 'node:events';
+import { Agent, request } from 'node:http';
 import { kontiki, type rpc } from '@kontiki/proto';
 import { Client, ok } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -127,12 +129,40 @@ describe.each(['builtin', 'grpc-js'] as const)('the clients of a member with the
     expect(await list('many', 1)).toMatchObject([{ watches: [{}], watchCount: 600 }]);
   });
 
+  it('have their own counts of requests and bytes on every protocol', async () => {
+    const [writer, watcher, key] = [connect(), connect(), bytes('counted')];
+    await watch(watcher, [{ key }, { key: bytes('other') }]);
+    for (let i = 0; i < 5; i++) await writer.kv.put({ key, value: new Uint8Array(10_000) });
+    const agent = new Agent({ keepAlive: true, maxSockets: 1 });
+    onTestFinished(() => agent.destroy());
+    for (let i = 0; i < 4; i++) {
+      const sent = request(`http://${endpoint}/v3/kv/range`, { method: 'POST', agent });
+      const [response] = await once(sent.end(JSON.stringify({ key: btoa('counted') })), 'response');
+      await once(response.resume(), 'end');
+    }
+    const messages = Array(6).fill(JSON.stringify({ create_request: { key: btoa('other') } }));
+    const socket = await webSocketClient({ endpoint }, { path: '/v3/watch', messages });
+    onTestFinished(() => socket.close());
+    await eventually(async () => {
+      const counts = (await list()).sort((a, b) => a.ID - b.ID).map(({ recent }) => recent!);
+      const tens = (count: number): number => Math.floor(count / 10_000);
+      expect(counts.slice(-4).map((each) => [each.requests, tens(each.receivedBytes), tens(each.sentBytes)])).toEqual([
+        [3, 0, 5],
+        [5, 5, 0],
+        [4, 0, 5],
+        [7, 0, 0],
+      ]);
+    });
+    expect(await list('counted')).toMatchObject([{ recent: { requests: 3 } }]);
+  });
+
   it('have one entry for all connections of a proxy', async () => {
     const { address } = await startProxy('grpc-proxy', `--endpoints=${endpoint}`);
     await connect(address).kv.put({ key: bytes('a') });
     for (const key of ['a', 'b']) await watch(connect(address), [{ key: bytes(key) }]);
     const proxies = (await list()).filter(({ userAgent }) => userAgent.includes('proxy'));
     expect(proxies).toMatchObject([{ proxy: true, address: '127.0.0.1', watchCount: 2 }]);
+    expect(proxies[0]!.recent!.requests).toBeGreaterThanOrEqual(4);
   });
 
   it('have the user of their login or their first token', async () => {

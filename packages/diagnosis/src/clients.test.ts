@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { type ClientsPage, type ClientsReport, listClients } from './clients.js';
+import { type ClientsPage, type ClientsReport, compareClients, listClients } from './clients.js';
 
 const WATCHER = { ID: '1', watchCount: '1', watches: [{ key: btoa('k'), delivery: 'SENT' }] } as const;
 
@@ -30,6 +30,22 @@ it('does not count an earlier change as the last one on a member that is behind'
     { pendingCount: 1, watches: [{ delivery: 'NOT_SENT' }] },
     { pendingCount: 0, watches: [{ delivery: 'SENT' }] },
   ]);
+});
+
+it('adds up the traffic of pages, and sorts by its rate, with a member that does not count last', async () => {
+  const counted = (ID: string, requests: string, sentBytes: string, windowMs: string) =>
+    ({ ...WATCHER, ID, recent: { requests, sentBytes, windowMs } }) as const;
+  const proxy = pageOf(5, 'k', [counted('2', '60', '900', '20000')]);
+  const { members } = await ask({
+    a: () => [pageOf(5, 'k', [WATCHER])],
+    b: () => [proxy, proxy],
+    c: () => [pageOf(5, 'k', [counted('3', '100', '5', '10000'), counted('4', '0', '0', '10000')])],
+  });
+  const all = members.flatMap(({ clients }) => clients);
+  expect(all[0]).not.toHaveProperty('recent');
+  expect(all[1]!.recent).toEqual({ requests: 120, receivedBytes: 0, sentBytes: 1800, windowMs: 20_000 });
+  expect(all.toSorted(compareClients('requests')).map(({ id }) => id)).toEqual([3, 2, 4, 1]);
+  expect(all.toSorted(compareClients('bytes')).map(({ id }) => id)).toEqual([2, 3, 4, 1]);
 });
 
 it('asks a member again that has another holder of a lock', async () => {

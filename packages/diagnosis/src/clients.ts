@@ -15,6 +15,7 @@ export interface ClientsPage {
     Texts<'watchCount' | 'pendingCount' | 'leaseCount'> & {
       readonly proxy?: boolean;
       readonly closed?: boolean;
+      readonly recent?: Texts<keyof ClientTraffic>;
       readonly watches?: readonly (Texts<'key' | 'rangeEnd' | 'user'> & { readonly delivery?: Delivery })[];
       readonly renewals?: readonly Texts<'lease' | 'user' | 'agoMs'>[];
     })[];
@@ -28,6 +29,9 @@ export interface ListedWatch {
   readonly user: string;
   readonly delivery: Delivery;
 }
+
+/** See `ClientTraffic` in kontiki.proto. */
+export type ClientTraffic = Readonly<Record<'requests' | 'receivedBytes' | 'sentBytes' | 'windowMs', number>>;
 
 /** The counts include what is not listed. */
 export interface ListedClient {
@@ -44,6 +48,20 @@ export interface ListedClient {
   watchCount: number;
   pendingCount: number;
   leaseCount: number;
+  /** Absent if the client is closed, or its member does not count. */
+  recent?: ClientTraffic;
+}
+
+export const CLIENT_ORDERS = ['connected', 'requests', 'bytes'] as const;
+export type ClientOrder = (typeof CLIENT_ORDERS)[number];
+
+/** Puts the busiest clients first, and those without counts last. It compares rates: each member has its own window. */
+export function compareClients(order: ClientOrder): (a: ListedClient, b: ListedClient) => number {
+  const rateOf = ({ recent }: ListedClient): number => {
+    if (recent === undefined || order === 'connected') return -1;
+    return (order === 'requests' ? recent.requests : recent.receivedBytes + recent.sentBytes) / recent.windowMs;
+  };
+  return (a, b) => rateOf(b) - rateOf(a) || a.id - b.id;
 }
 
 export interface ClientsReport {
@@ -115,6 +133,7 @@ function clientsOf(pages: readonly ClientsPage[], isBehind: boolean): ListedClie
     client.watchCount += Number(part.watchCount ?? 0);
     client.pendingCount += Number((isBehind ? part.watchCount : part.pendingCount) ?? 0);
     client.leaseCount += Number(part.leaseCount ?? 0);
+    if (part.recent !== undefined) client.recent = addTraffic(client.recent, part.recent);
     for (const watch of part.watches ?? []) {
       const [key, rangeEnd] = [atob(watch.key ?? ''), atob(watch.rangeEnd ?? '')];
       const delivery = isBehind ? 'NOT_SENT' : (watch.delivery ?? 'NO_CHANGE');
@@ -127,7 +146,14 @@ function clientsOf(pages: readonly ClientsPage[], isBehind: boolean): ListedClie
         agoMs: Number(renewal.agoMs ?? 0),
       });
   }
-  return [...clients.values()].sort((a, b) => a.id - b.id);
+  return [...clients.values()].sort(compareClients('connected'));
+}
+
+/** The connections of a proxy can be on several pages. */
+function addTraffic(before: ClientTraffic | undefined, part: Texts<keyof ClientTraffic>): ClientTraffic {
+  const sum = (name: keyof ClientTraffic): number => (before?.[name] ?? 0) + Number(part[name] ?? 0);
+  const windowMs = Number(part.windowMs);
+  return { requests: sum('requests'), receivedBytes: sum('receivedBytes'), sentBytes: sum('sentBytes'), windowMs };
 }
 
 /** After a client has moved to another member, both remember a renewal. */

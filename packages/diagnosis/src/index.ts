@@ -1,6 +1,15 @@
 /** The rules that find what is wrong with a cluster. No I/O. */
 export { findReplacement, UNFINISHED_REPLACEMENT } from './certificate-state.js';
-export { type ClientsPage, type ClientsReport, type ListedClient, type ListedWatch, listClients } from './clients.js';
+export {
+  CLIENT_ORDERS,
+  type ClientOrder,
+  type ClientsPage,
+  type ClientsReport,
+  compareClients,
+  type ListedClient,
+  type ListedWatch,
+  listClients,
+} from './clients.js';
 export { diagnose, needsAction } from './diagnose.js';
 export type {
   CertificateFacts,

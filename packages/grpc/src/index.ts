@@ -16,6 +16,7 @@ export type {
   MessageSource,
   Method,
   OutgoingMessage,
+  RequestCounter,
   StreamCall,
   UnaryCall,
 } from './method.js';

@@ -23,6 +23,11 @@ export interface CallInfo {
   onCancel(callback: () => void): void;
 }
 
+/** Counts the requests of a connection: each call or HTTP request, and each message on a streaming call. */
+export interface RequestCounter {
+  requests: number;
+}
+
 /** A message that encodes itself directly into the output buffer. */
 export interface OutgoingMessage {
   readonly byteLength: number;

@@ -2,6 +2,7 @@ import type { ClientsReport, ListedClient, ListedWatch } from '@kontiki/diagnosi
 import { fromLatin1 } from '@kontiki/std';
 import type { GoValue } from '../formats/go/json.js';
 import { quote } from '../formats/go/quote.js';
+import { humanBytes } from '../formats/human-bytes.js';
 import { forCell, toText } from '../formats/text.js';
 import { ageText } from './age-text.js';
 
@@ -23,6 +24,7 @@ export function* clientLines({ key, members }: ClientsReport, nowMs: number): Ge
     for (const client of clients) {
       const since = client.sinceMs === 0 ? '' : `, connected ${ageText(Math.max(0, nowMs - client.sinceMs))} ago`;
       yield `  ${clientText(client)}${client.isClosed ? ', disconnected' : since}`;
+      if (client.recent !== undefined) yield `    ${trafficText(client.recent)}`;
       yield* holdingLines(client);
     }
   }
@@ -46,6 +48,11 @@ function* keyLines(about: NonNullable<ClientsReport['key']>, members: ClientsRep
 function clientText({ address, user, userAgent, isProxy }: ListedClient): string {
   const agent = userAgent === '' ? '' : ` ${quote(userAgent)}`;
   return `${forCell(address) || 'unix socket'}${isProxy ? ' (proxy)' : ''}${agent}${userText(user)}`;
+}
+
+function trafficText({ requests, receivedBytes, sentBytes, windowMs }: NonNullable<ListedClient['recent']>): string {
+  const bytes = `${humanBytes(receivedBytes)} in, ${humanBytes(sentBytes)} out`;
+  return `last ${ageText(windowMs)}: ${requests} ${requests === 1 ? 'request' : 'requests'}, ${bytes}`;
 }
 
 function* holdingLines({ user, watches, renewals, ...counts }: ListedClient): Generator<string> {

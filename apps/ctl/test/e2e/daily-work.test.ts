@@ -435,6 +435,23 @@ describe('clients', () => {
     watch.destroy();
   });
 
+  it('puts the busiest client first', async () => {
+    const watches = [];
+    for (const [name, length] of [
+      ['quiet', 1],
+      ['busy', 300_000],
+    ] as const) {
+      const options = { method: 'POST', headers: { 'user-agent': name }, agent: false };
+      const body = JSON.stringify({ create_request: { key: btoa('k'.repeat(length)) } });
+      watches.push(request(`${server.clientUrl}/v3/watch`, options).end(body));
+      await once(watches.at(-1)!, 'response');
+    }
+    const { stdout } = await ctl('clients --sort-by bytes');
+    for (const watch of watches) watch.destroy();
+    expect(stdout.slice(0, 200)).toMatch(/^Member .*\n.*"busy".*\n {4}last \d+ s: 1 request, 400 kB in, \d+ B out\n/);
+    expect((await ctl('clients --sort-by size')).stderr).toContain('connected, requests, bytes');
+  });
+
   it('says how to find a key that does not exist', async () => {
     await ctl('put /locks/pylock holder');
     const [, search] = /"kontikictl (.*)"/.exec((await ctl('clients pylock', TERMINAL)).stderr) ?? [];

@@ -7,8 +7,10 @@ import type { ServerListeners } from './server-listeners.js';
 /** How long `close` waits for requests in progress. */
 export const GRACE_MS = 1000;
 
-/** Follows a connection until it closes. @returns the callback for its first request */
-export type TrackConnection = (...connection: Parameters<ConnectionHandler>) => AcceptOptions['onFirstCall'];
+/** Follows a connection until it closes. @returns how its requests are reported */
+export type TrackConnection = (
+  ...connection: Parameters<ConnectionHandler>
+) => Pick<AcceptOptions, 'onFirstCall' | 'counter'>;
 
 type CloseServer = (graceMs: number) => Promise<void>;
 
@@ -47,7 +49,7 @@ export class Frontends {
     const http2 = new Http2Server(http1, { maxBodyBytes, limits, ...this.#shared });
     this.add((graceMs) => http2.close(graceMs));
     this.#listeners.serve(kind, (socket, accepted) => {
-      const connection = { ...accepted, onFirstCall: track?.(socket, accepted) };
+      const connection = { ...accepted, ...track?.(socket, accepted) };
       if (connection.protocol === 'http2') http2.accept(socket, connection);
       else http1.accept(socket, connection);
     });

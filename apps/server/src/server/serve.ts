@@ -113,10 +113,10 @@ export function serveClients(
   chooseProtocol();
   gate.onChange(chooseProtocol);
   const track: TrackConnection = (socket, { identity }) => {
-    if (socket.destroyed) return undefined;
-    const { onFirstCall, close } = clients.open(remoteAddressOf(socket), identity);
+    if (socket.destroyed) return {};
+    const { close, ...reports } = clients.open(remoteAddressOf(socket), identity, socket);
     socket.on('close', close);
-    return onFirstCall;
+    return reports;
   };
   listeners.serve(
     'grpc',
@@ -125,7 +125,7 @@ export function serveClients(
       rpc.accept(socket, {
         identity,
         onGreeted,
-        onFirstCall: track(socket, connection),
+        ...track(socket, connection),
         ...(secure && web && { web }),
       });
     }),

@@ -1,5 +1,12 @@
 import type * as grpcJs from '@grpc/grpc-js';
-import { type CallInfo, type MessageSource, type OutgoingMessage, type Status, StatusCode } from '@kontiki/grpc';
+import {
+  type CallInfo,
+  type MessageSource,
+  type OutgoingMessage,
+  type RequestCounter,
+  type Status,
+  StatusCode,
+} from '@kontiki/grpc';
 import type { Clock } from '@kontiki/std';
 import { ResponseQueue } from './response-queue.js';
 
@@ -14,6 +21,7 @@ export interface CallConnection {
   readonly clock: Clock;
   readonly peer: string;
   readonly identity: string | undefined;
+  readonly counter: RequestCounter;
   /** Set until it was called. */
   onFirstCall?: ((call: CallInfo) => void) | undefined;
   readonly maxResponseBytes: number;
@@ -94,8 +102,10 @@ export abstract class GrpcJsCall implements CallInfo {
         this.serve().catch((error: unknown) => this.handlerFailed(error));
       },
       // Not as a Buffer, whose `slice` does not copy.
-      onReceiveMessage: ({ buffer, byteOffset, length }: Buffer) =>
-        this.#deliver(new Uint8Array(buffer, byteOffset, length)),
+      onReceiveMessage: ({ buffer, byteOffset, length }: Buffer) => {
+        this.#connection.counter.requests++;
+        this.#deliver(new Uint8Array(buffer, byteOffset, length));
+      },
       onReceiveHalfClose: () => {
         this.#isHalfClosed = true;
         this.#deliver(undefined);

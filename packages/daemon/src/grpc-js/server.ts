@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import type { ConnectionInjector, ServerOptions } from '@grpc/grpc-js';
-import { DEFAULT_LIMITS, StatusCode } from '@kontiki/grpc';
+import { DEFAULT_LIMITS, type RequestCounter, StatusCode } from '@kontiki/grpc';
 import { maxSilenceMs } from '@kontiki/std/node';
 import { remoteAddressOf } from '../address/remote-address.js';
 import type { GrpcEngine, GrpcEngineOptions } from '../grpc/engine.js';
@@ -57,11 +57,14 @@ export class GrpcJsServer implements GrpcEngine {
     return this.#queuedBytes;
   }
 
-  accept(socket: Socket, { identity, onGreeted, onFirstCall }: Parameters<GrpcEngine['accept']>[1] = {}): void {
+  accept(
+    socket: Socket,
+    { identity, onGreeted, onFirstCall, counter = { requests: 0 } }: Parameters<GrpcEngine['accept']>[1] = {},
+  ): void {
     if (this.#draining !== undefined) socket.destroy();
     if (socket.destroyed) return;
     const { Server, ServerCredentials, ServerInterceptingCall } = this.#grpc;
-    const connection = this.#createConnection(socket, identity);
+    const connection = this.#createConnection(socket, identity, counter);
     connection.onFirstCall = onFirstCall;
     let isGoingAway = false;
     const server = new Server({
@@ -112,11 +115,13 @@ export class GrpcJsServer implements GrpcEngine {
 
   #serve(path: string, call: LibraryCall, connection: UnaryConnection): void {
     const method = this.#options.methods.get(path)!;
+    // A unary call is counted by its message.
+    if (method.kind === 'stream') connection.counter.requests++;
     if (method.kind === 'unary') new GrpcJsUnaryCall(path, call, connection, (each) => method.handle(each)).start();
     else new GrpcJsStreamCall(path, call, connection, (each) => method.open(each)).start();
   }
 
-  #createConnection(socket: Socket, identity: string | undefined): UnaryConnection {
+  #createConnection(socket: Socket, identity: string | undefined, counter: RequestCounter): UnaryConnection {
     const { clock, logger, overloaded = TOO_MANY_CALLS, limits } = this.#options;
     const { maxUnaryCallsOfAll = DEFAULT_LIMITS.maxUnaryCallsOfAll } = limits;
     let openCalls = 0;
@@ -125,6 +130,7 @@ export class GrpcJsServer implements GrpcEngine {
       clock,
       peer: remoteAddressOf(socket),
       identity,
+      counter,
       maxResponseBytes: this.#maxResponseBytes,
       streamHighWaterBytes: limits.streamHighWaterBytes ?? DEFAULT_LIMITS.streamHighWaterBytes,
       largeResponses: new LargeResponses(),

@@ -12,7 +12,7 @@ export interface GrpcEngine
   readonly stalledBytes?: number;
   closeInactive?(keep: number): number;
   /** Takes over an HTTP/2 connection. Bytes that were read from it must be back in the socket. */
-  accept(socket: Socket, options?: Pick<AcceptOptions, 'identity' | 'onGreeted' | 'onFirstCall'>): void;
+  accept(socket: Socket, options?: Pick<AcceptOptions, 'identity' | 'onGreeted' | 'onFirstCall' | 'counter'>): void;
 }
 
 /** The options that both engines follow. */

@@ -67,13 +67,14 @@ export class Http2Server {
   /** Takes a connection over. Bytes that were read from it must be back in the socket. */
   accept(
     socket: Socket,
-    { secure, identity, onFirstRequest, onFirstCall }: HttpConnectionInfo & { readonly secure: boolean },
+    { secure, identity, onFirstRequest, onFirstCall, counter }: HttpConnectionInfo & { readonly secure: boolean },
   ): void {
     const web = secure ? this.#handlers.secure : this.#handlers.plain;
     this.#server.accept(socket, {
       identity,
       web,
       onFirstCall,
+      counter,
       ...(onFirstRequest !== undefined && { onGreeted: onFirstRequest }),
     });
   }

@@ -77,7 +77,7 @@ const DEFAULT_LIMITS: HttpLimits = {
 
 /** What is known of an accepted connection. */
 export type HttpConnectionInfo = Partial<Pick<ConnectionInfo, 'identity' | 'onFirstRequest'>> &
-  Pick<AcceptOptions, 'onFirstCall'>;
+  Pick<AcceptOptions, 'onFirstCall' | 'counter'>;
 
 /** A complete request that did not arrive over HTTP/1.1: over HTTP/2, or as a WebSocket. */
 export interface Http2Request
@@ -189,7 +189,7 @@ export class HttpServer {
 
   #serve(request: IncomingMessage, response: ServerResponse): void {
     const { socket } = request;
-    this.#reportFirst(request);
+    this.#report(request);
     this.#busy.set(socket, response);
     this.#options.idle?.remove(socket);
     response.once('close', () => {
@@ -220,11 +220,12 @@ export class HttpServer {
     }
   }
 
-  /** Does nothing after the first request of a connection. */
-  #reportFirst({ socket, headers }: IncomingMessage): void {
+  /** Counts a request, and reports the first one of its connection. */
+  #report({ socket, headers }: IncomingMessage): void {
     const connection = this.#sockets.get(socket);
+    if (connection?.counter !== undefined) connection.counter.requests++;
     if (connection?.onFirstRequest === undefined) return;
-    this.#sockets.set(socket, { identity: connection.identity });
+    this.#sockets.set(socket, { identity: connection.identity, counter: connection.counter });
     connection.onFirstRequest();
     connection.onFirstCall?.({ client: undefined, metadata: (name) => headers[name]?.toString() });
   }
@@ -236,17 +237,17 @@ export class HttpServer {
       socket.destroy();
       return;
     }
-    const { identity } = this.#sockets.get(request.socket) ?? {};
+    const { identity, counter } = this.#sockets.get(request.socket) ?? {};
     if (!this.#opensWebSocket(request)) {
       // Node has detached the connection: it gets the request again, without the header.
       socket.unshift(Buffer.concat([withoutUpgrade(request), head]));
       this.#server.emit('connection', socket);
       return;
     }
-    this.#reportFirst(request);
+    this.#report(request);
     this.#options.idle?.remove(request.socket);
     const caller = { peer: remoteAddressOf(request.socket), identity, secure: 'encrypted' in request.socket };
-    webSockets.open(request, socket, head, (message) => this.handle({ ...message, ...caller }));
+    webSockets.open(request, socket, head, (message) => this.handle({ ...message, ...caller }), counter);
   }
 
   #opensWebSocket(request: IncomingMessage): boolean {

@@ -1,6 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
+import type { RequestCounter } from '@kontiki/grpc';
 import { type Server, WebSocket, WebSocketServer } from 'ws';
 import type { BodyAdmission } from './body-admission.js';
 import { LINE_END, type LineBody } from './line-chunks.js';
@@ -38,7 +39,7 @@ export class WebSocketGateway {
   }
 
   /** @param head  the bytes that followed the upgrade request */
-  open(request: IncomingMessage, socket: Duplex, head: Buffer, handle: HandleRequest): void {
+  open(request: IncomingMessage, socket: Duplex, head: Buffer, handle: HandleRequest, counter?: RequestCounter): void {
     this.#server ??= new WebSocketServer({
       WebSocket: SlicedWebSocket,
       noServer: true,
@@ -49,6 +50,7 @@ export class WebSocketGateway {
     this.#server.handleUpgrade(request, socket, head, (client) => {
       // An error is always followed by `close`.
       client.on('error', () => {});
+      if (counter !== undefined) client.on('message', () => counter.requests++);
       const messages = new WebSocketMessages(client, request.socket, this.#admission, this.#maxMessageBytes);
       serve(client, messages, request, handle).catch(() => {
         // A closing handshake ends the connection by itself.

@@ -3,7 +3,7 @@ import type { Clock } from '@kontiki/std';
 import { maxSilenceMs } from '@kontiki/std/node';
 import type { Budget } from '../limits/guards.js';
 import type { GrpcLimits } from '../limits/limits.js';
-import type { CallInfo } from '../method.js';
+import type { CallInfo, RequestCounter } from '../method.js';
 import type { PlainHttpHandler } from '../plain-http.js';
 import { Connection } from '../server/connection.js';
 import type { ServerContext } from '../server/server-context.js';
@@ -23,6 +23,8 @@ export interface AcceptOptions {
   readonly onGreeted?: () => void;
   /** Called with the headers of the first request, before its handler. Must not throw. */
   readonly onFirstCall?: ((call: Pick<CallInfo, 'client' | 'metadata'>) => void) | undefined;
+  /** Is raised for each request of the connection. */
+  readonly counter?: RequestCounter | undefined;
 }
 
 /** Approximate costs in milliseconds, to share the main thread between connections: see docs/benchmarks. */
@@ -81,7 +83,11 @@ export class ServerSocket implements WaitingConnection {
   /** When data was last processed or written. */
   #lastActiveMs: number;
 
-  constructor(socket: Socket, host: SocketHost, { head, identity, web, onGreeted, onFirstCall }: AcceptOptions) {
+  constructor(
+    socket: Socket,
+    host: SocketHost,
+    { head, identity, web, onGreeted, onFirstCall, counter }: AcceptOptions,
+  ) {
     this.#socket = socket;
     this.#host = host;
     this.#maxUnsentBytes = host.shared.limits.maxUnsentBytes;
@@ -99,6 +105,7 @@ export class ServerSocket implements WaitingConnection {
       identity,
       httpHandler: web,
       onFirstCall,
+      counter,
       nowMs: host.clock.monotonic(),
       // A unix socket has no address, and no outages.
       maxSilenceMs: socket.remoteAddress === undefined ? undefined : maxSilenceMs(),

@@ -3,7 +3,7 @@ import { StreamTable } from '../frames/stream-table.js';
 import { Budget, type SuspiciousKind } from '../limits/guards.js';
 import type { GrpcLimits } from '../limits/limits.js';
 import type { MessageOptions } from '../messages/message.js';
-import type { MessageSource, OutgoingMessage } from '../method.js';
+import type { MessageSource, OutgoingMessage, RequestCounter } from '../method.js';
 import type { PlainHttpHandler, PlainHttpResponse } from '../plain-http.js';
 import { checkStatus, type Status, StatusCode } from '../status.js';
 import { DuplexStream } from './duplex-stream.js';
@@ -21,6 +21,7 @@ export interface CallTableHost {
   readonly shared: ServerContext;
   readonly peer: string;
   readonly identity: string | undefined;
+  readonly counter: RequestCounter;
   readonly httpHandler: PlainHttpHandler | undefined;
   /** There is output. */
   wake(): void;
@@ -54,6 +55,7 @@ const LATE_FRAMES_PER_CALL = 3;
 export class CallTable implements CallConnection {
   readonly peer: string;
   readonly identity: string | undefined;
+  readonly counter: RequestCounter;
   readonly messages: MessageOptions;
   readonly streamWindowBytes: number;
   readonly shared: ServerContext;
@@ -83,6 +85,7 @@ export class CallTable implements CallConnection {
     const { shared } = host;
     this.peer = host.peer;
     this.identity = host.identity;
+    this.counter = host.counter;
     this.messages = shared.messages;
     this.streamWindowBytes = shared.limits.streamWindowBytes;
     this.#host = host;

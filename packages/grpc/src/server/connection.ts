@@ -12,6 +12,7 @@ import { FrameReader } from '../frames/frame-reader.js';
 import type { Output } from '../frames/output.js';
 import { FloodGuard, PingPolicy, type SuspiciousKind } from '../limits/guards.js';
 import type { GrpcLimits } from '../limits/limits.js';
+import type { RequestCounter } from '../method.js';
 import type { PlainHttpHandler } from '../plain-http.js';
 import { SilenceTimer } from '../timing/silence-timer.js';
 import { CallTable } from './call-table.js';
@@ -26,6 +27,7 @@ export interface ConnectionOptions {
   readonly identity?: string | undefined;
   readonly httpHandler?: PlainHttpHandler | undefined;
   readonly onFirstCall?: Parameters<FrameHandler['onFirstCall']>[0] | undefined;
+  readonly counter?: RequestCounter | undefined;
   readonly nowMs: number;
   /** Silence after which a PING is sent whose answer is not awaited. Default: none is sent. */
   readonly maxSilenceMs?: number | undefined;
@@ -91,6 +93,7 @@ export class Connection implements FrameHandlerHost {
       peer,
       identity,
       httpHandler,
+      counter: options.counter ?? { requests: 0 },
       wake,
       wakeLater: wakeLater ?? wake,
       flushNow,

@@ -106,6 +106,7 @@ export class DuplexStream extends ServerStream {
       if (next === undefined) break;
       if (!(next instanceof Uint8Array)) return this.connection.abort(this, next);
       beganEarlier = false;
+      this.connection.counter.requests++;
       if (this.#onMessage !== undefined && !this.#busy && this.#inbox.length === 0) {
         this.#callHandler(this.#onMessage, next);
         if (!this.canRespond) return this.releaseWindow();

@@ -196,6 +196,7 @@ export class FrameHandler implements FrameSink {
     }
     const head = this.#headerReader.read(bytes, start, end);
     calls.lastId = id;
+    calls.counter.requests++;
     if (head === 'malformed') calls.resetForError(id, ErrorCode.ProtocolError, undefined);
     else if (head === 'too large') calls.resetForError(id, ErrorCode.FrameSizeError, undefined);
     else calls.open(id, head, endStream, this.nowMs, this.#timeouts.acknowledged);

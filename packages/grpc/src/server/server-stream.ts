@@ -5,7 +5,7 @@ import { DEFAULT_WINDOW_BYTES, LARGEST_WINDOW_BYTES } from '../frames/frame.js';
 import type { LongCall } from '../limits/admissions.js';
 import type { OutgoingStream } from '../messages/data-sender.js';
 import type { MessageOptions, MessageReader } from '../messages/message.js';
-import type { CallInfo, MessageSource, OutgoingMessage } from '../method.js';
+import type { CallInfo, MessageSource, OutgoingMessage, RequestCounter } from '../method.js';
 import type { PlainHttpResponse } from '../plain-http.js';
 import { type Status, StatusCode } from '../status.js';
 import type { Expiring } from '../timing/deadlines.js';
@@ -30,6 +30,7 @@ export interface Startable {
 export interface CallConnection {
   readonly peer: string;
   readonly identity: string | undefined;
+  readonly counter: RequestCounter;
   readonly messages: MessageOptions;
   readonly streamWindowBytes: number;
   readonly shared: Pick<ServerContext, 'admissions' | 'received' | 'overloaded'>;

@@ -207,6 +207,17 @@ export interface ClientRenewal {
   agoMs: number;
 }
 
+/** What the open connections of a client have carried in the last windowMs. */
+export interface ClientTraffic {
+  /** Calls, HTTP requests, and messages on streams and WebSockets. */
+  requests: number;
+  /** With headers and frames, without the overhead of TLS. */
+  receivedBytes: number;
+  sentBytes: number;
+  /** 10 to 20 seconds, also for a client that has connected since. */
+  windowMs: number;
+}
+
 /** A connection, or all connections of a gRPC proxy. */
 export interface Client {
   /** Unique within the responses to one request. */
@@ -228,6 +239,8 @@ export interface Client {
   /** The watches that are QUEUED or NOT_SENT. */
   pendingCount: number;
   leaseCount: number;
+  /** Add up those of all responses. Absent if it is closed, and in release 0.6.0. */
+  recent: ClientTraffic | undefined;
 }
 
 /** The key that a list is about, as the member has it. */
@@ -1562,6 +1575,86 @@ export const ClientRenewal: MessageFns<ClientRenewal> = {
   },
 };
 
+function createBaseClientTraffic(): ClientTraffic {
+  return { requests: 0, receivedBytes: 0, sentBytes: 0, windowMs: 0 };
+}
+
+export const ClientTraffic: MessageFns<ClientTraffic> = {
+  encode(message: ClientTraffic, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.requests !== 0) {
+      writer.uint32(8).int64Number(message.requests);
+    }
+    if (message.receivedBytes !== 0) {
+      writer.uint32(16).int64Number(message.receivedBytes);
+    }
+    if (message.sentBytes !== 0) {
+      writer.uint32(24).int64Number(message.sentBytes);
+    }
+    if (message.windowMs !== 0) {
+      writer.uint32(32).int64Number(message.windowMs);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): ClientTraffic {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const outer = reader.enter(length);
+    const message = createBaseClientTraffic();
+    while (reader.pos < reader.end) {
+      const tag = reader.tag();
+      switch (tag >>> 3) {
+        case 1: {
+          if (tag !== 8) {
+            break;
+          }
+
+          message.requests = reader.int64Number();
+          continue;
+        }
+        case 2: {
+          if (tag !== 16) {
+            break;
+          }
+
+          message.receivedBytes = reader.int64Number();
+          continue;
+        }
+        case 3: {
+          if (tag !== 24) {
+            break;
+          }
+
+          message.sentBytes = reader.int64Number();
+          continue;
+        }
+        case 4: {
+          if (tag !== 32) {
+            break;
+          }
+
+          message.windowMs = reader.int64Number();
+          continue;
+        }
+      }
+      reader.skip(tag);
+    }
+    reader.leave(outer);
+    return message;
+  },
+
+  create(base?: DeepPartial<ClientTraffic>): ClientTraffic {
+    return ClientTraffic.fromPartial(base ?? {});
+  },
+  fromPartial(object: DeepPartial<ClientTraffic>): ClientTraffic {
+    const message = createBaseClientTraffic();
+    message.requests = object.requests ?? 0;
+    message.receivedBytes = object.receivedBytes ?? 0;
+    message.sentBytes = object.sentBytes ?? 0;
+    message.windowMs = object.windowMs ?? 0;
+    return message;
+  },
+};
+
 function createBaseClient(): Client {
   return {
     ID: 0,
@@ -1576,6 +1669,7 @@ function createBaseClient(): Client {
     watchCount: 0,
     pendingCount: 0,
     leaseCount: 0,
+    recent: undefined,
   };
 }
 
@@ -1616,6 +1710,9 @@ export const Client: MessageFns<Client> = {
     }
     if (message.leaseCount !== 0) {
       writer.uint32(96).int64Number(message.leaseCount);
+    }
+    if (message.recent !== undefined) {
+      ClientTraffic.encode(message.recent, writer.uint32(106).fork()).join();
     }
     return writer;
   },
@@ -1723,6 +1820,14 @@ export const Client: MessageFns<Client> = {
           message.leaseCount = reader.int64Number();
           continue;
         }
+        case 13: {
+          if (tag !== 106) {
+            break;
+          }
+
+          message.recent = ClientTraffic.decode(reader, reader.length());
+          continue;
+        }
       }
       reader.skip(tag);
     }
@@ -1747,6 +1852,9 @@ export const Client: MessageFns<Client> = {
     message.watchCount = object.watchCount ?? 0;
     message.pendingCount = object.pendingCount ?? 0;
     message.leaseCount = object.leaseCount ?? 0;
+    message.recent = (object.recent !== undefined && object.recent !== null)
+      ? ClientTraffic.fromPartial(object.recent)
+      : undefined;
     return message;
   },
 };

@@ -1,3 +1,4 @@
+import { CLIENT_ORDERS, compareClients } from '@kontiki/diagnosis';
 import type { Run } from '../../command-line/command.js';
 import { toBytes } from '../../formats/text.js';
 import { badArguments, Exit, ExitCode } from '../../process/exit.js';
@@ -11,8 +12,11 @@ export const clients: Run = async (invocation) => {
   if (more.length > 0) throw badArguments('clients takes one key at the most');
   if (key === '') throw badArguments('the key is empty: leave it out to list all clients');
   if (limit < 0) throw badArguments('--limit is negative: use 0 to print all watches and leases');
+  const order = CLIENT_ORDERS.find((each) => each === flags.text('sort-by'));
+  if (order === undefined) throw badArguments(`--sort-by is one of ${CLIENT_ORDERS.join(', ')}`);
   const { settings, print, limited } = await prepare(invocation);
   const { report, nowMs } = await readClients(settings, { key: toBytes(key ?? ''), limit, ...limited });
+  for (const member of report.members) member.clients.sort(compareClients(order));
   print.show('clients', { report, nowMs });
   if (report.key?.exists === false && host.stderr.isTerminal) {
     const search = `${host.name} tree`;

@@ -17,8 +17,9 @@ Counts are exact. A size with ~ is estimated from a sample; a longer prefix give
 A second table shows the quotas that apply to these keys, if there are any.
 `;
 const CLIENTS_DESCRIPTION = `
-Asks every member who is connected to it: address, user, user agent, since when, the ranges that each client watches,
-and the leases that it renews. With authentication, only root may ask.
+Asks every member who is connected to it: address, user, user agent, since when, each client's requests and bytes of the
+last 10 to 20 seconds, the ranges that it watches, and the leases that it renews. With authentication, only root
+may ask.
 
 With a key, it prints who watches the key, whether each watcher has been sent its last change, and who renews its lease.
 A member cannot know whether a client has received what it has sent. The name of an etcd lock or election stands for the
@@ -86,7 +87,16 @@ export const exploreCommands: readonly Command[] = [
     description: CLIENTS_DESCRIPTION,
     group,
     isAddition: true,
-    flags: [{ name: 'limit', type: 'int', initial: 10, usage: 'watches and leases to print for each client (0: all)' }],
+    flags: [
+      { name: 'limit', type: 'int', initial: 10, usage: 'watches and leases to print for each client (0: all)' },
+      {
+        name: 'sort-by',
+        type: 'string',
+        initial: 'connected',
+        choices: ['connected', 'requests', 'bytes'],
+        usage: "order of each member's clients: connected, or the busiest first by requests or bytes",
+      },
+    ],
     load: async () => (await import('./clients.js')).clients,
   },
   {

@@ -23,9 +23,20 @@ export class ClientPages {
     return this.#bytes >= PAGE_BYTES;
   }
 
-  /** Adds a client unless it was added before. */
-  addClient(client: Client): void {
-    if (!this.#found.has(client)) this.#entryOf(client);
+  has(client: Client): boolean {
+    return this.#found.has(client);
+  }
+
+  /** Adds one connection of a client. */
+  addTraffic(client: Client, traffic: kontiki.ClientTraffic): void {
+    const entry = this.#entryOf(client);
+    const { requests = 0, receivedBytes = 0, sentBytes = 0 } = entry.recent ?? {};
+    entry.recent = {
+      requests: requests + traffic.requests,
+      receivedBytes: receivedBytes + traffic.receivedBytes,
+      sentBytes: sentBytes + traffic.sentBytes,
+      windowMs: traffic.windowMs,
+    };
   }
 
   /** @param describe  only called if the watch is listed */

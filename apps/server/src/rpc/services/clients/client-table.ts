@@ -1,8 +1,9 @@
-import type { CallInfo } from '@kontiki/grpc';
+import type { CallInfo, RequestCounter } from '@kontiki/grpc';
 import { type Clock, fromLatin1 } from '@kontiki/std';
 import type { Parts } from '../../../member-parts.js';
 import type { Client } from '../../../memory/renewers.js';
 import type { Call, StreamCall } from '../../service.js';
+import { type ByteCounts, Meter, TrafficMeters } from './traffic-meters.js';
 
 const MAX_USER_AGENT_BYTES = 200;
 /** The user agent of `kontikid grpc-proxy`, with a number for the process. */
@@ -11,21 +12,22 @@ const utf8 = new TextDecoder();
 
 type Stream = Pick<StreamCall<never, never>, 'client' | 'admission'>;
 
-/** What the transport must report of a connection, each at most once. */
+/** What the transport must report of a connection. Each function is called at most once. */
 export interface TrackedConnection {
   /** @param call  its `client` is `undefined` if calls have the address in its place */
   readonly onFirstCall: (call: Pick<CallInfo, 'client' | 'metadata'>) => void;
+  readonly counter: RequestCounter;
   readonly close: () => void;
 }
 
 /**
  * The clients that are connected to this member. A client is described by the first request of its connection, so that
- * later requests cost nothing.
+ * later requests are only counted.
  */
 export class ClientTable {
+  readonly traffic: TrafficMeters;
   readonly #member: Parts<'auth' | 'users' | 'renewers' | 'memory'>;
   readonly #clock: Pick<Clock, 'now' | 'monotonic'>;
-  readonly #connected = new Set<Client>();
   /** By `Call.client`, which is an object for gRPC and the address for JSON. */
   readonly #byCaller = new Map<unknown, Client>();
   /** By host and user agent. */
@@ -34,15 +36,14 @@ export class ClientTable {
   readonly #unknown: Client;
   #nextId = 1;
 
-  constructor(member: Parts<'auth' | 'users' | 'renewers' | 'memory'>, clock: Pick<Clock, 'now' | 'monotonic'>) {
+  constructor(
+    member: Parts<'auth' | 'users' | 'renewers' | 'memory'>,
+    clock: Pick<Clock, 'now' | 'monotonic' | 'every'>,
+  ) {
     this.#member = member;
     this.#clock = clock;
+    this.traffic = new TrafficMeters(clock);
     this.#unknown = { ...this.#create(''), sinceMs: 0, connections: 1 };
-  }
-
-  /** In the order in which they have connected. It may change during an iteration. */
-  get connected(): ReadonlySet<Client> {
-    return this.#connected;
   }
 
   of({ client }: Pick<Call, 'client'>): Client {
@@ -55,12 +56,15 @@ export class ClientTable {
   }
 
   /** @param identity  the user of the client certificate */
-  open(address: string, identity: string | undefined): TrackedConnection {
+  open(address: string, identity: string | undefined, socket: ByteCounts): TrackedConnection {
     let client = this.#join(this.#create(address));
     let callers: readonly unknown[] = [];
     let isClosed = false;
     client.user = identity ?? '';
+    const meter = new Meter(client, socket);
+    this.traffic.add(meter);
     return {
+      counter: meter,
       onFirstCall: (call) => {
         // Requests that have waited for their turn are still served after the end of their connection.
         if (isClosed) return;
@@ -69,12 +73,14 @@ export class ClientTable {
         if (PROXY.test(client.userAgent)) {
           this.#leave(client);
           client = this.#join(this.#proxyOf(client));
+          meter.client = client;
         } else if (this.#member.auth.enabled) void this.#identify(client, call);
         callers = [call.client, address].filter(Boolean);
         for (const caller of callers) this.#byCaller.set(caller, client);
       },
       close: () => {
         isClosed = true;
+        this.traffic.delete(meter);
         // A new connection may have the address already.
         for (const caller of callers) if (this.#byCaller.get(caller) === client) this.#byCaller.delete(caller);
         this.#leave(client);
@@ -119,14 +125,11 @@ export class ClientTable {
 
   #join(client: Client): Client {
     client.connections++;
-    this.#connected.add(client);
     return client;
   }
 
   #leave(client: Client): void {
-    if (--client.connections > 0) return;
-    this.#connected.delete(client);
-    if (client.isProxy) this.#proxies.delete(proxyKey(client));
+    if (--client.connections === 0 && client.isProxy) this.#proxies.delete(proxyKey(client));
   }
 }
 

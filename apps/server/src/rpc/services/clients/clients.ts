@@ -95,15 +95,16 @@ function* collect(
   }
   const addRenewal = (lease: bigint, { client, user, atMs }: Renewal): void =>
     pages.addRenewal(client, { lease, user, agoMs: Math.round(clock.monotonic() - atMs) });
-  if (key !== undefined) {
-    const renewal = renewers.of(key.lease);
-    return renewal && addRenewal(key.lease, renewal);
-  }
-  for (const [lease, renewal] of renewers.all()) {
+  const last = key && renewers.of(key.lease);
+  if (key !== undefined && last !== undefined) addRenewal(key.lease, last);
+  for (const [lease, renewal] of key === undefined ? renewers.all() : []) {
     if (renewal.client.connections > 0) addRenewal(lease, renewal);
     yield;
   }
-  for (const client of clients.connected) yield pages.addClient(client);
+  for (const [client, traffic] of clients.traffic.recent()) {
+    if (key === undefined || pages.has(client)) pages.addTraffic(client, traffic);
+    yield;
+  }
 }
 
 function toEtcd({ start, end, single }: KeyRange): Pick<kontiki.ClientWatch, 'key' | 'rangeEnd'> {
