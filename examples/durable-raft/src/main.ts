@@ -21,7 +21,8 @@ class Words implements ReplicatedStateMachine<number> {
 
   async restore(snapshot: SnapshotContent): Promise<void> {
     this.words = new Set(JSON.parse(await snapshot.text()) as string[]);
-    this.restored++;
+    // A first start tries `restore` with the empty state.
+    if (this.words.size > 0) this.restored++;
   }
 }
 

@@ -27,6 +27,7 @@ import {
 } from './options.js';
 import { ReplicatedIterator } from './replicated-iterator.js';
 import { StandbyDeadline } from './standby-deadline.js';
+import { useStrictEncodings } from './strict-encodings.js';
 
 /** An operation of a `change` event. It is not decoded, and its key includes the prefix of its sublevel. */
 export type ReplicatedChange =
@@ -119,6 +120,7 @@ export class ReplicatedLevel<K = string, V = string> extends AbstractLevel<strin
     const { keyEncoding = store.keyEncoding(), valueEncoding = store.valueEncoding() } = options;
     const { member, others } = splitOptions(options);
     super({ ...MANIFEST, permanence: store.supports.permanence }, { ...others, keyEncoding, valueEncoding });
+    useStrictEncodings(this);
     this.#options = { ...options };
     this.#memberOptions = member;
     if (options.exclusive) {

@@ -4,6 +4,7 @@ import type { Requirement } from './write.js';
 
 export interface Encoding<T> {
   readonly format: string;
+  readonly commonName?: string;
   encode(data: T): unknown;
   decode(data: never): T;
 }
@@ -14,8 +15,28 @@ export type Condition<K, V> =
   | { readonly key: K; readonly exists: boolean };
 
 export function encode<T>(encoding: Encoding<T>, data: T, name: 'key' | 'value'): Uint8Array {
-  if (data !== undefined && data !== null) return bytesOf(encoding.encode(data));
+  if (data !== undefined && data !== null) return bytesOf(strict(encoding).encode(data));
   throw Object.assign(new TypeError(`a ${name} must not be ${data}`), { code: `LEVEL_INVALID_${name.toUpperCase()}` });
+}
+
+const strictEncodings: WeakMap<object, object> = new WeakMap();
+const LOST_OBJECT =
+  'the encoding utf8 would store this object as [object Object]: pass text or bytes, or set valueEncoding (for a key, ' +
+  "keyEncoding) to 'json'. A sublevel does not inherit that option";
+
+/** The same encoding, except that `utf8` refuses an object whose content it would lose. Always the same object for it. */
+export function strict<E extends Pick<Encoding<never>, 'commonName' | 'encode'>>(encoding: E): E {
+  if (encoding.commonName !== 'utf8') return encoding;
+  const known = strictEncodings.get(encoding);
+  if (known !== undefined) return known as E;
+  const checked: E = Object.create(encoding);
+  checked.encode = (data) => {
+    const isLost = typeof data === 'object' && !ArrayBuffer.isView(data) && /\[object \w+\]/.test(String(data));
+    if (isLost) throw levelError('LEVEL_INVALID_VALUE', LOST_OBJECT);
+    return encoding.encode(data);
+  };
+  strictEncodings.set(encoding, checked).set(checked, checked);
+  return checked;
 }
 
 export function decode<T>(encoding: Encoding<T>, bytes: Uint8Array): T {

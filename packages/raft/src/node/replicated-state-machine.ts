@@ -1,5 +1,6 @@
 import { concat, type Synchronous } from '@kontiki/std';
 import type { LogIndex } from '../types.js';
+import { withText } from './text-bytes.js';
 
 /**
  * `Synchronous<Result>` if the type is known, and `unknown` in generic code, where nothing could be assigned to that conditional
@@ -31,7 +32,10 @@ export interface ReplicatedStateMachine<Result> {
    * last chunk.
    */
   snapshot(): SnapshotChunks;
-  /** Reads a snapshot, and replaces the whole state by it. No command is applied until it has resolved. */
+  /**
+   * Reads a snapshot, and replaces the whole state by it. No command is applied until it has resolved. A start without
+   * a stored snapshot tries it on the snapshot of the empty state.
+   */
   restore(snapshot: SnapshotContent): Promise<void> | void;
 }
 
@@ -110,10 +114,15 @@ export class SnapshotContent implements AsyncIterable<Uint8Array> {
   async bytes(): Promise<Uint8Array> {
     const chunks: Uint8Array[] = [];
     for await (const chunk of this) chunks.push(chunk);
-    return concat(chunks);
+    return withText(concat(chunks));
   }
 
   async text(): Promise<string> {
     return new TextDecoder().decode(await this.bytes());
+  }
+
+  /** The content has not been read yet, so it cannot be converted at once. */
+  toString(): never {
+    throw new TypeError('a snapshot is read asynchronously: make restore async, and use await snapshot.text()');
   }
 }

@@ -75,7 +75,10 @@ export async function startRaftNode<Result>(options: AnyNodeOptions<Result>): Pr
   try {
     const storage = await NodeStorage.open({ ...ports, directory, id, cluster, firstMembers, segmentBytes, logger });
     opened = storage;
-    if (storage.recovered.snapshot === undefined) memory?.checkEmpty(directory);
+    if (memory !== undefined && storage.recovered.snapshot === undefined) {
+      memory.checkEmpty(directory);
+      await memory.checkRestore();
+    }
     // The node sets them before the transport calls one.
     const handlers: Partial<NodeHandlers> = {};
     const commands = new PendingCommands<Result>(ports.random);

@@ -107,3 +107,24 @@ it('infers the types of an inline store, and of events', () => {
   expectTypeOf(small).returns.resolves.toEqualTypeOf<RaftLevel<string, string>>();
   create(1).on('change', (operations) => expectTypeOf(operations).toEqualTypeOf<ReplicatedChange[]>());
 });
+
+it('refuses an object that utf8 would lose, also in sublevels', async () => {
+  const db = cluster.keep(new ReplicatedLevel({ ...optionsOf(1), peers: cluster.peersOf(1), valueEncoding: 'utf8' }));
+  const [sublevel, object] = [db.sublevel('a').sublevel('b'), { name: 'ada' } as never];
+  for (const write of [
+    () => db.put('k', object),
+    () => sublevel.put('k', [object] as never),
+    () => db.batch([{ type: 'put', sublevel: db.sublevel('a'), key: 'k', value: object }]),
+    async () => db.batch().put('k', object).write(),
+  ]) {
+    await expect(write()).rejects.toMatchObject({
+      code: 'LEVEL_INVALID_VALUE',
+      message: expect.stringContaining("'json'"),
+    });
+  }
+  await expect(sublevel.put(object, 'v')).rejects.toThrow('keyEncoding');
+  expect(await db.keys().all()).toEqual([]);
+  await sublevel.put('k', object, { valueEncoding: 'json' });
+  await db.put('text', '[object Object]' as never);
+  expect(await sublevel.get('k')).toBe('{"name":"ada"}');
+});

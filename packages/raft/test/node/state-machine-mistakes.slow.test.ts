@@ -133,11 +133,47 @@ it.each<readonly [string, () => unknown]>([
   ['not Object: return the encoded state', () => ({ secret: 1 })],
   ['make it an async generator', async () => encode('secret')],
 ])('names a wrong result of snapshot, without its content, and keeps the log: %s', async (message, snapshot) => {
-  const node = await start(Object.assign(new WordList(), { snapshot }), { snapshotEveryEntries: 5 });
+  const list = new WordList();
+  const late = () => (list.words.length === 0 ? [] : snapshot());
+  const node = await start(Object.assign(list, { snapshot: late }), { snapshotEveryEntries: 5 });
   const failure = node.closed.catch((error: unknown) => error);
   let count = 0;
   while (await node.propose(encode('a')).catch(() => false)) count++;
   expect(await failure).toMatchObject({ code: 'APPLY_FAILED', message: expect.stringContaining(message) });
   expect(inspect(await failure)).not.toContain('secret');
   expect(await (await start(new WordList())).propose(encode('last'))).toBeGreaterThan(count);
+});
+
+it.each([() => '[]', () => ({}), async () => encode('[]')])('refuses at the start: snapshot %s', async (snapshot) => {
+  await expect(start(Object.assign(new WordList(), { snapshot }))).rejects.toMatchObject({ code: 'APPLY_FAILED' });
+});
+
+function mapOf(toJson: (map: Map<number, string>) => unknown, textOf = (snapshot: SnapshotContent) => snapshot.text()) {
+  let map = new Map<number, string>();
+  return {
+    apply: (command: Uint8Array) => map.set(map.size, command.toString()).size,
+    snapshot: () => encode(JSON.stringify(toJson(map))),
+    restore: async (snapshot: SnapshotContent) => void (map = new Map(JSON.parse(await textOf(snapshot)))),
+  };
+}
+
+it('does not start with a restore that cannot read its snapshot, and names the remedy', async () => {
+  const entries = (map: Map<number, string>) => [...map];
+  await expect(start(mapOf((map) => map))).rejects.toThrow(/the empty state \(.*not iterable.*pass \[\.\.\.map\]/);
+  const unread = () => mapOf(entries, async (snapshot) => snapshot.toString());
+  await expect(start(unread())).rejects.toThrow('await snapshot.text()');
+  const count = await writeSnapshot(mapOf(entries));
+  await expect(start(unread())).rejects.toMatchObject({ code: 'APPLY_FAILED', cause: expect.any(TypeError) });
+  const node = await start(mapOf(entries, async (snapshot) => (await snapshot.bytes()).toString()));
+  expect(await node.propose(encode('last'))).toBe(count + 1);
+});
+
+it('a command converts to its text, and its slice is a copy', async () => {
+  const apply = (command: Uint8Array) => [
+    `${command}`,
+    command.subarray(1).toString(),
+    command.slice().buffer.byteLength,
+  ];
+  const node = await start(Object.assign(new WordList(), { apply }));
+  expect(await node.propose(encode('hé'))).toEqual(['hé', 'é', 3]);
 });

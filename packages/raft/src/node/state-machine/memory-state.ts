@@ -1,7 +1,10 @@
-import { copy, crc32c, equals } from '@kontiki/std';
+import { copy, crc32c, equals, messageOf } from '@kontiki/std';
+import { RaftError } from '../../errors.js';
 import { invalid } from '../../options.js';
 import type { LogIndex } from '../../types.js';
 import type { ReplicatedStateMachine, SnapshotChunks, SnapshotContent } from '../replicated-state-machine.js';
+import { checkSnapshot } from './check-snapshot.js';
+import { restoreFrom } from './restore-from.js';
 
 interface Usage {
   /** The state at the first start, if `snapshot` gives it at once. */
@@ -18,6 +21,8 @@ const leftStates: Map<string, string> = new Map();
 const MAX_LEFT_STATES = 1_000;
 
 const REMEDY = 'create a new state machine, with an empty state, for each call of startRaftNode';
+const RESTORE_REMEDY =
+  'it must read what stateMachine.snapshot returns. Note that JSON.stringify makes {} of a Map or Set, so pass [...map]';
 const SHARED = `another member uses this stateMachine: ${REMEDY}`;
 
 /**
@@ -30,11 +35,16 @@ export class MemoryState<Result> {
   /** Set if the member has started with an empty state. */
   #directory: string | undefined;
 
-  /** @throws RaftError INVALID_OPTIONS if a member has the state, or has changed it */
+  /** @throws RaftError INVALID_OPTIONS if a member has the state, or has changed it; APPLY_FAILED if `snapshot` gives no bytes */
   constructor(stateMachine: ReplicatedStateMachine<Result>) {
     this.#stateMachine = stateMachine;
     const known = usages.get(stateMachine);
-    const usage = known ?? { initial: copyOfState(stateMachine), claims: 0, hasApplied: false, hasRestored: false };
+    const usage = known ?? {
+      initial: copyOfState(stateMachine, checkSnapshot),
+      claims: 0,
+      hasApplied: false,
+      hasRestored: false,
+    };
     this.#usage = usage;
     if (usage.claims > 0 && !(usage.initial?.length === 0 && this.#isInitial())) throw invalid(SHARED);
     if (usage.hasApplied && !this.#isInitial())
@@ -54,6 +64,25 @@ export class MemoryState<Result> {
     this.#directory = directory;
   }
 
+  /**
+   * For a start that has no snapshot. The log is shortened after each snapshot, so a `restore` that cannot read one must be
+   * found before. Only the empty state can be restored without a risk to it.
+   *
+   * @throws RaftError APPLY_FAILED
+   */
+  async checkRestore(): Promise<void> {
+    const { initial } = this.#usage;
+    if (initial === undefined || initial.length === 0) return;
+    async function* chunks(): AsyncGenerator<Uint8Array, void, undefined> {
+      yield copy(initial!);
+    }
+    await restoreFrom(
+      chunks(),
+      (content) => this.#restore(content, 'the snapshot of the empty state'),
+      () => initial,
+    );
+  }
+
   apply(command: Uint8Array, index: LogIndex): Result {
     this.#usage.hasApplied = true;
     const result = this.#stateMachine.apply(command, index);
@@ -65,9 +94,18 @@ export class MemoryState<Result> {
     return this.#stateMachine.snapshot();
   }
 
-  restore(snapshot: SnapshotContent): Promise<void> | void {
+  restore(snapshot: SnapshotContent): Promise<void> {
     this.#usage.hasRestored = true;
-    return this.#stateMachine.restore(snapshot);
+    return this.#restore(snapshot, 'a snapshot');
+  }
+
+  async #restore(snapshot: SnapshotContent, name: string): Promise<void> {
+    try {
+      await this.#stateMachine.restore(snapshot);
+    } catch (cause) {
+      const message = `stateMachine.restore has failed for ${name} (${messageOf(cause)}): ${RESTORE_REMEDY}`;
+      throw new RaftError('APPLY_FAILED', message, { cause });
+    }
   }
 
   /** Must be called once, when the member has stopped or its start has failed. */
@@ -92,14 +130,22 @@ function checksumOf(state: Uint8Array): string {
   return `${state.length} ${crc32c(state)}`;
 }
 
-/** @returns `undefined` unless `snapshot` returns the whole state at once */
-export function copyOfState(stateMachine: { snapshot(): unknown }): Uint8Array | undefined {
+/**
+ * @param check  gets the result of `snapshot`, if there is one. An empty state may have none yet.
+ * @returns `undefined` unless `snapshot` returns the whole state at once
+ */
+export function copyOfState(
+  stateMachine: { snapshot(): SnapshotChunks },
+  check?: (content: SnapshotChunks) => void,
+): Uint8Array | undefined {
+  let content: SnapshotChunks;
   try {
-    const content = stateMachine.snapshot();
-    // The first real snapshot reports a wrong result, or an error.
-    if (content instanceof Promise) content.catch(() => {});
-    return content instanceof Uint8Array ? copy(content) : undefined;
+    content = stateMachine.snapshot();
   } catch {
+    // The first real snapshot reports the error.
     return undefined;
   }
+  if (content instanceof Promise) content.catch(() => {});
+  if (content !== undefined && content !== null) check?.(content);
+  return content instanceof Uint8Array ? copy(content) : undefined;
 }

@@ -15,6 +15,7 @@ import type {
   SnapshotChunks,
 } from '../replicated-state-machine.js';
 import { NodeRecords } from '../storage/node-records.js';
+import { withText } from '../text-bytes.js';
 import { CapturedSnapshot } from './captured-snapshot.js';
 import { checkSnapshot } from './check-snapshot.js';
 import type { DiskState } from './disk-state.js';
@@ -230,8 +231,7 @@ export class NodeStateMachine<Result> implements AsyncStateMachine<unknown> {
 
 /** The state machine may change its command, while the log still sends the entry. Node's pool makes a short copy cheap. */
 function copyOf(command: Uint8Array): Uint8Array {
-  const { buffer, byteOffset, length } = Buffer.from(command);
-  return new Uint8Array(buffer, byteOffset, length);
+  return withText(Buffer.from(command));
 }
 
 function stopped(): RaftError {

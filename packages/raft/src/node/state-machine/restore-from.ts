@@ -1,6 +1,7 @@
 import { equals } from '@kontiki/std';
 import { RaftError } from '../../errors.js';
 import { SnapshotContent } from '../replicated-state-machine.js';
+import { withText } from '../text-bytes.js';
 
 const UNREAD =
   'stateMachine.restore has returned before it had read the snapshot, so the state is incomplete: make it an async ' +
@@ -27,7 +28,8 @@ export async function restoreFrom(
         if (hasReturned && next.done !== true && next.value.length > 0) isUnread = true;
         hasRead = true;
         // A read that was not awaited never ends: an end would pass a part for the whole, and nobody handles an error.
-        return isUnread ? new Promise<never>(() => {}) : next;
+        if (isUnread) return new Promise<never>(() => {});
+        return next.done === true ? next : { done: false, value: withText(next.value) };
       } catch (error) {
         failure = { error };
         throw error;
@@ -35,7 +37,11 @@ export async function restoreFrom(
     },
     return: async () => (hasRead && !hasReturned ? chunks.return() : { done: true, value: undefined }),
   };
-  await restore(new SnapshotContent(iterator));
+  try {
+    await restore(new SnapshotContent(iterator));
+  } catch (error) {
+    throw failure === undefined ? error : failure.error;
+  }
   hasReturned = true;
   // What the snapshot must still have to equal the state.
   let rest = hasRead ? undefined : currentState();
