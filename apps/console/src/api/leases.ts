@@ -35,22 +35,26 @@ export async function readLeases(gateway: Gateway, first: number, signal: AbortS
       .map(({ ID }) => ID)
       .sort()
       .slice(first, first + MAX_LEASES)
-      .map(async (ID): Promise<Lease> => {
-        const body = await gateway
-          .call<TimeToLiveBody>('lease/timetolive', { ID, keys: true }, signal)
-          .catch((error: unknown): TimeToLiveBody => {
-            if (error instanceof GatewayError && error.code === Code.PermissionDenied) return { TTL: '-1' };
-            throw error;
-          });
-        return {
-          id: hexOf(ID),
-          remainingSeconds: Number(body.TTL ?? 0),
-          grantedSeconds: Number(body.grantedTTL ?? 0),
-          keys: (body.keys ?? []).map(atob),
-        };
-      }),
+      .map((ID) =>
+        readLease(gateway, hexOf(ID), signal).catch((error: unknown) => {
+          if (error instanceof GatewayError && error.code === Code.PermissionDenied) return undefined;
+          throw error;
+        }),
+      ),
   );
-  return { leases: leases.filter(({ remainingSeconds }) => remainingSeconds >= 0), count: all.length };
+  return { leases: leases.filter((lease) => lease !== undefined), count: all.length };
+}
+
+/** @returns `undefined` if it has ended. @throws GatewayError */
+export async function readLease(gateway: Gateway, id: string, signal?: AbortSignal): Promise<Lease | undefined> {
+  const request = { ID: leaseIdOf(id), keys: true };
+  const {
+    TTL = 0,
+    grantedTTL = 0,
+    keys = [],
+  } = await gateway.call<TimeToLiveBody>('lease/timetolive', request, signal);
+  if (Number(TTL) < 0) return undefined;
+  return { id, remainingSeconds: Number(TTL), grantedSeconds: Number(grantedTTL), keys: keys.map(atob) };
 }
 
 /** @returns its id */

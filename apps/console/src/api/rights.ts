@@ -33,6 +33,10 @@ export class Rights {
     return this === Rights.ALL;
   }
 
+  equals(other: Rights): boolean {
+    return this.isRoot === other.isRoot && JSON.stringify(this.permissions) === JSON.stringify(other.permissions);
+  }
+
   /** @param end  as in a permission */
   canRead(key: Key, end: Key = ''): boolean {
     return contains(this.#readable, rangeOf(key, end));

@@ -27,10 +27,11 @@ export function locale(): string {
   return preferred.startsWith(language.value) ? preferred : language.value;
 }
 
-/** The time of day, with the date if that was not today. */
+/** The local time of day, with the date if that was not today: `2027-01-31 14:30:00`, which the time bar accepts. */
 export function timeText(date: Date): string {
   const isToday = date.toDateString() === new Date().toDateString();
-  return isToday ? date.toLocaleTimeString(locale()) : date.toLocaleString(locale());
+  // Swedish has the format of ISO 8601.
+  return isToday ? date.toLocaleTimeString('sv') : date.toLocaleString('sv');
 }
 
 /**

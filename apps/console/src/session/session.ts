@@ -38,6 +38,8 @@ export class Session {
   readonly leaseDeadlines: LeaseDeadlines;
   /** Whether the member is cut off from the majority. The shell finds it out. */
   readonly isQuorumLost: Signal<boolean> = signal(false);
+  /** What the end of the login has interrupted. The login form shows it. */
+  readonly interrupted: Signal<string> = signal('');
   readonly actions: Actions = new Actions({
     store: () => this.transferStore,
     user: () => this.#user.peek(),
@@ -51,6 +53,7 @@ export class Session {
   #reading: Promise<Revisions> | undefined;
   readonly #user = signal('');
   readonly #rights = signal(Rights.ALL);
+  readonly #rightsChanges = signal(0);
   readonly #isLoginNeeded = signal(false);
 
   private constructor(gateway: Gateway, settings: Settings) {
@@ -80,6 +83,11 @@ export class Session {
     return this.#rights;
   }
 
+  /** Counts how often they were found changed during a login: keys have to be read again. */
+  get rightsChanges(): ReadonlySignal<number> {
+    return this.#rightsChanges;
+  }
+
   /** Whether the page offers to change a key, or a range. */
   canWrite(key: Key, end?: Key): boolean {
     return !this.settings.isReadOnly && this.#rights.value.canWrite(key, end);
@@ -106,6 +114,17 @@ export class Session {
     this.#rights.value = await readRights(this.gateway, name);
     this.#isLoginNeeded.value = false;
     this.#user.value = name;
+    this.interrupted.value = '';
+    this.actions.enter();
+  }
+
+  /** Goes on without a user if authentication has been disabled. @throws GatewayError */
+  async checkAuthentication(signal?: AbortSignal): Promise<void> {
+    if ((await this.gateway.file<Settings>('settings.json', signal)).needsLogin) return;
+    this.gateway.logOut();
+    this.#user.value = '';
+    this.#rights.value = Rights.ALL;
+    this.#isLoginNeeded.value = false;
     this.actions.enter();
   }
 
@@ -124,7 +143,7 @@ export class Session {
     this.gateway.token = token;
     this.#user.value = user;
     this.#rights.value = permissions === undefined ? Rights.ALL : new Rights(permissions);
-    this.#readRightsAgain();
+    void this.readRightsAgain();
   }
 
   logOut(): void {
@@ -142,19 +161,17 @@ export class Session {
   /** Asks for a login if that is what an error is about, and reads the rights again after a refusal. */
   report({ code, message }: GatewayError): void {
     if (code === Code.Unauthenticated || NEEDS_LOGIN.test(message)) this.#isLoginNeeded.value = true;
-    if (code === Code.PermissionDenied) this.#readRightsAgain();
+    if (code === Code.PermissionDenied) void this.readRightsAgain();
   }
 
   /** The user's roles may have changed. If they cannot be read, the page goes on with those that it knows. */
-  #readRightsAgain(): void {
+  async readRightsAgain(): Promise<void> {
     const user = this.#user.peek();
     if (user === '') return;
-    readRights(this.gateway, user).then(
-      (rights) => {
-        if (this.#user.peek() === user) this.#rights.value = rights;
-      },
-      () => {},
-    );
+    const rights = await readRights(this.gateway, user).catch(() => undefined);
+    if (rights === undefined || this.#user.peek() !== user || rights.equals(this.#rights.peek())) return;
+    this.#rights.value = rights;
+    this.#rightsChanges.value++;
   }
 
   /** As they were read last. */

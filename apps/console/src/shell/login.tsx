@@ -2,9 +2,12 @@ import type { JSX } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { t } from '../i18n/index.js';
 import { useSession } from '../session/session.js';
+import { usePolling } from '../ui/polling.js';
 import { Problem, useTask } from '../ui/task.js';
 
-/** Asks for a user of the cluster. */
+const CHECK_MS = 2000;
+
+/** Asks for a user of the cluster, for as long as authentication is enabled. */
 export function Login(): JSX.Element {
   const session = useSession();
   const task = useTask();
@@ -12,6 +15,8 @@ export function Login(): JSX.Element {
   const [password, setPassword] = useState('');
   const user = useRef<HTMLInputElement>(null);
   useEffect(() => user.current!.focus(), []);
+  // If the member does not respond, the shell says so.
+  usePolling((signal) => session.checkAuthentication(signal), CHECK_MS);
   const submit = (event: Event): void => {
     event.preventDefault();
     void task.run(() => session.logIn(name, password));
@@ -20,6 +25,7 @@ export function Login(): JSX.Element {
     <form class="login" onSubmit={submit}>
       <h2>{t('login.logIn')}</h2>
       <p>{t(session.user.value === '' ? 'login.explained' : 'login.ended')}</p>
+      {session.interrupted.value !== '' && <p class="note">{session.interrupted.value}</p>}
       <label class="field">
         {t('login.user')}
         <input

@@ -1,6 +1,6 @@
 import { isServerError, TransferError } from '@kontiki/transfer';
 import type { JSX } from 'preact';
-import { useRef, useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { Code, GatewayError } from '../api/gateway.js';
 import { t } from '../i18n/index.js';
 import { useSession } from '../session/session.js';
@@ -11,27 +11,46 @@ export interface Task {
   readonly error: Error | undefined;
   /** Runs a call, shows that it is running, and keeps its error. A call that was started later wins. */
   run(call: () => Promise<void>): Promise<void>;
+  /**
+   * {@link run} for a call that changes nothing. It is repeated for as long as its error may pass, so that the error
+   * ends with its cause. A call that goes on for long reports with `onRecovered` that it works.
+   * @returns when the first attempt has ended
+   */
+  read(call: (onRecovered: () => void) => Promise<void>): Promise<void>;
 }
+
+/** Pause before a read is repeated. */
+const RETRY_MS = 2000;
+/** A member can come back, and a permission can be granted. */
+const PASSING_CODES: readonly number[] = [Code.Unavailable, Code.PermissionDenied];
 
 export function useTask(): Task {
   const session = useSession();
   const [state, setState] = useState<{ readonly isBusy: boolean; readonly error?: Error }>({ isBusy: false });
   const generation = useRef(0);
+  useEffect(() => () => void generation.current++, []);
+  const start = (call: Parameters<Task['read']>[0], isRepeated: boolean): Promise<void> => {
+    const current = ++generation.current;
+    const isLatest = (): boolean => current === generation.current;
+    const attempt = async (): Promise<void> => {
+      try {
+        await call(() => isLatest() && setState({ isBusy: true }));
+        if (isLatest()) setState({ isBusy: false });
+      } catch (error) {
+        if (isLatest()) setState({ isBusy: false, error: error as Error });
+        if (!(error instanceof GatewayError)) return;
+        session.report(error);
+        if (isRepeated && PASSING_CODES.includes(error.code)) setTimeout(() => isLatest() && attempt(), RETRY_MS);
+      }
+    };
+    setState((before) => ({ ...before, isBusy: true }));
+    return attempt();
+  };
   return {
     isBusy: state.isBusy,
     error: state.error,
-    async run(call) {
-      const current = ++generation.current;
-      setState((before) => ({ ...before, isBusy: true }));
-      let result: { readonly isBusy: false; readonly error?: Error } = { isBusy: false };
-      try {
-        await call();
-      } catch (error) {
-        if (error instanceof GatewayError) session.report(error);
-        result = { isBusy: false, error: error as Error };
-      }
-      if (current === generation.current) setState(result);
-    },
+    run: (call) => start(call, false),
+    read: (call) => start(call, true),
   };
 }
 

@@ -400,6 +400,9 @@ describe.skipIf(launchOptions === undefined)('the console of a cluster of three'
     await first!.kill();
     await page.getByText(`No connection to ${first!.name}`).first().waitFor();
     await page.getByText('The others are a majority').waitFor();
+    await page.locator('tr', { hasText: first!.name }).getByRole('button').click();
+    expect(await page.getByRole('menuitem').allInnerTexts()).toEqual(['Remove']);
+    await page.keyboard.press('Escape');
     for (const name of ['keys', 'live', 'access']) {
       await web.open(`#/${name}`);
       await page.locator('.trouble', { hasText: `No connection to ${first!.name}` }).waitFor();

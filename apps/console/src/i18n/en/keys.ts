@@ -127,6 +127,7 @@ export const keys = {
   'tree.empty': 'There are no keys.',
   'tree.emptyPrefix': 'There are no keys that begin with {prefix}',
   'tree.more': 'Loading…',
+  'tree.unreadable': 'There are no keys here that you may read.',
   'ttl.change': 'Change the time to live…',
   'ttl.deleted': 'This key has been deleted meanwhile.',
   'ttl.explained':

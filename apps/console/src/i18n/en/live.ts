@@ -20,6 +20,7 @@ export const live = {
   'clients.lock': 'This key holds the lock, or leads the election. Waiting: {count}',
   'clients.member': 'Member {name}',
   'clients.noRenewer': 'No member that has answered remembers a renewal of its lease {lease}.',
+  'clients.own': 'Also show the connections of this browser, and of others like it: {count}',
   'clients.pending': 'Waiting for the last change: {count}',
   'clients.proxy': '{address} (proxy)',
   'clients.put': 'Its last change is the put at revision {revision}.',
@@ -42,6 +43,10 @@ export const live = {
   'event.type': 'Event',
   events: 'Events',
   'events.count': 'Events since the page was opened: {count}',
+  'events.dropped':
+    'Older events that are no longer kept, and that the search and the export lack: {count}. A longer prefix keeps more of those that you want.',
+  'events.gap':
+    'Events of the revisions {revisions} may be missing: they were compacted, or too many to catch up with, while this page was not connected.',
   'events.interrupted':
     'The connection to the server was interrupted. Events since then follow when there is one again.',
   'events.none': 'Changes of keys appear here as they happen. Earlier ones are in the history of each key.',
@@ -49,11 +54,13 @@ export const live = {
   'events.pause': 'Pause',
   'events.resume': 'Continue ({count} waiting)',
   'events.search': 'Search in names and values',
+  'lease.gone': 'This lease has already ended.',
   'lease.more': 'and {count} more',
   'lease.remaining': 'Remaining',
   'lease.revoke': 'Revoke',
   'lease.revokeExplained':
     'The lease ends now, and its keys are deleted: {count}. A client that holds a lock or leads with it loses both.',
+  'lease.revokeTitle': 'Revoke the lease {lease}?',
   'lease.time': '{remaining} of {granted}',
   leases: 'Leases',
   'leases.count': 'Leases: {count}',
@@ -62,8 +69,9 @@ export const live = {
   'leases.none': 'There are no leases. Programs attach keys to a lease so that the keys disappear with the program.',
   'leases.tab': 'Locks and leases',
   live: 'Live',
+  'queue.asked': 'Requested at',
+  'queue.end': 'End…',
   'queue.holds': 'holds it',
-  'queue.since': 'Since',
   'queue.state': 'State',
   'queue.token': 'Fencing token',
   'queue.waits': 'waits, place {place}',

@@ -126,6 +126,7 @@ export const keys: Readonly<Record<keyof typeof english, string>> = {
   'tree.empty': '没有键。',
   'tree.emptyPrefix': '没有以 {prefix} 开头的键',
   'tree.more': '加载中…',
+  'tree.unreadable': '这里没有您可以读取的键。',
   'ttl.change': '更改存活时间…',
   'ttl.deleted': '此键在此期间已被删除。',
   'ttl.explained': '时间从现在开始计算，到期后该键被删除。留空则永不过期。值保持不变。',

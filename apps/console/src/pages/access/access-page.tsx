@@ -20,7 +20,7 @@ export function AccessPage(): JSX.Element {
   const task = useTask();
   const [state, setState] = useState<AccessState>();
   const [isSwitching, setSwitching] = useState(false);
-  const reload = (): Promise<void> => task.run(async () => setState(await readAccess(gateway)));
+  const reload = (): Promise<void> => task.read(async () => setState(await readAccess(gateway)));
   // Users and roles are read through the leader, so again when there can be one.
   useEffect(() => void (session.isQuorumLost.value || reload()), [session.isQuorumLost.value]);
   if (state === undefined) {
@@ -38,7 +38,7 @@ export function AccessPage(): JSX.Element {
   const hasRoot = users.some((user) => user.name === ROOT && user.roles.includes(ROOT));
   const switchTo = async (): Promise<void> => {
     await gateway.call(isEnabled ? 'auth/disable' : 'auth/enable', {});
-    if (isEnabled) await reload();
+    if (isEnabled) await session.checkAuthentication().then(reload);
     else session.logOut();
   };
   return (

@@ -14,7 +14,7 @@ export function AccessToKey({ name }: { readonly name: Key }): JSX.Element {
   const { gateway } = useSession();
   const task = useTask();
   const [state, setState] = useState<AccessState>();
-  useEffect(() => void task.run(async () => setState(await readAccess(gateway))), [gateway]);
+  useEffect(() => void task.read(async () => setState(await readAccess(gateway))), [gateway]);
   if (state === undefined) return task.error === undefined ? <Loading needsLeader /> : <Problem error={task.error} />;
   return <ExplainedAccess state={state} name={name} />;
 }

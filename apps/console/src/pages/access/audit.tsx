@@ -10,6 +10,7 @@ import { usePages } from '../../ui/pager.js';
 import { Scroller } from '../../ui/scroller.js';
 import { Problem, useTask } from '../../ui/task.js';
 import { AuditCoverage } from './audit-coverage.js';
+import { type CountedLine, findingDeletes, keysTextOf } from './audit-deletes.js';
 
 const PAGE_ROWS = 15;
 /** With more, the search goes no further back. */
@@ -32,13 +33,14 @@ export function Audit(): JSX.Element {
   const [searches, setSearches] = useState<readonly MemberSearch[]>();
   const outdated = useMemo(() => new AbortController(), [text, since, before, hasLogins, reloads]);
   const search = (from?: readonly MemberSearch[]): Promise<void> =>
-    task.run(async () => {
+    task.read(async () => {
       const { signal } = outdated;
       try {
         const started = from ?? (await startSearches(gateway, signal));
+        const { source, ...words } = findingDeletes(gateway, text);
         const after = await Promise.all(
           started.map((each) =>
-            continueSearch(gateway, each, { text, since, before, logins: String(hasLogins) }, signal),
+            continueSearch(source, each, { ...words, since, before, logins: String(hasLogins) }, signal),
           ),
         );
         if (!signal.aborted) setSearches(after);
@@ -52,6 +54,7 @@ export function Audit(): JSX.Element {
         ...withLoginUser(line),
         member: name,
         effect: effectText(line),
+        keys: keysTextOf(line),
         date: new Date(line.time),
       })),
     )
@@ -151,14 +154,14 @@ export function Audit(): JSX.Element {
                     <div class="if-narrow">
                       <div class="muted">{from}</div>
                       <div class="muted">{effect}</div>
-                      <OneLine text={keys?.join(' ') ?? ''} />
+                      <OneLine text={keys} />
                     </div>
                   </td>
                   <td class={result === 'OK' ? 'if-wide' : 'delete if-wide'}>
                     {result} <span class="muted">{effect}</span>
                   </td>
                   <td class="id if-wide">
-                    <OneLine text={keys?.join(' ') ?? ''} />
+                    <OneLine text={keys} />
                   </td>
                 </tr>
               ))}
@@ -183,11 +186,12 @@ function isoTimeOf(localTime: string): string {
   return new Date(localTime).toJSON() ?? '';
 }
 
-function effectText({ method, result, outcome, succeeded, repeats, revision = 0 }: AuditLine): string {
+function effectText({ method, result, outcome, succeeded, repeats, revision = 0, deleted = 0 }: CountedLine): string {
   if (repeats !== undefined) return t('audit.repeats', { count: repeats });
   // Release 0.2.0 logged what was requested.
   if (outcome === undefined) return result === 'OK' && /^KV\/(Txn|Delete)/.test(method!) ? t('audit.unrecorded') : '';
-  const effect = outcome === 'changed' ? t('revision', { revision }) : t(`audit.${outcome}`);
+  const change = t(deleted > 0 ? 'audit.deleted' : 'revision', { revision, count: deleted });
+  const effect = outcome === 'changed' ? change : t(`audit.${outcome}`);
   return succeeded === false ? t('audit.compareFailed', { effect }) : effect;
 }
 

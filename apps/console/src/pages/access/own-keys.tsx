@@ -3,32 +3,49 @@ import type { JSX } from 'preact';
 import { t } from '../../i18n/index.js';
 import { formatRoute } from '../../session/route.js';
 import { useSession } from '../../session/session.js';
+import { usePolling } from '../../ui/polling.js';
 import { scopeOf } from './permissions.js';
+
+const REFRESH_MS = 5000;
 
 /** The prefixes and keys of a user who may not read all keys, each a link that limits the page to it. */
 export function OwnKeys({ page }: { readonly page: 'keys' | 'live' }): JSX.Element | null {
-  const rights = useSession().rights.value;
+  const session = useSession();
+  const rights = session.rights.value;
+  // The page asks for no key that it thinks forbidden, so no refusal would tell it of a grant.
+  usePolling(
+    async () => (session.rights.peek().isRoot || document.hidden ? undefined : session.readRightsAgain()),
+    REFRESH_MS,
+  );
   if (rights.canRead('', '\0')) return null;
+  const writeOnly = rights.permissions.filter(({ key, end }) => !rights.canRead(key, end));
+  const keys = writeOnly
+    .map(({ key, end }) => `${showKey(key === '\0' ? '' : key)}${end === '' ? '' : '…'}`)
+    .join(', ');
+  const note = writeOnly.length > 0 && <p class="note own-keys">{t('own.writeOnly', { keys })}</p>;
   const readable = rights.permissions.filter(({ canRead }) => canRead);
-  if (readable.length === 0) return <p class="muted own-keys">{t('own.none')}</p>;
+  if (readable.length === 0) return note || <p class="muted own-keys">{t('own.none')}</p>;
   return (
-    <p class="links own-keys">
-      <span class="muted">{t('own.keys')}</span>
-      {readable.map((permission, i) => {
-        const scope = scopeOf(permission);
-        const name = showKey(scope.key);
-        const params = { [scope.kind === 'key' && page === 'keys' ? 'key' : 'prefix']: name };
-        return (
-          <span key={i}>
-            {scope.kind === 'range' ? (
-              `${name} … ${showKey(scope.end)}`
-            ) : (
-              <a href={formatRoute({ page, params })}>{name}</a>
-            )}
-            {!rights.canWrite(permission.key, permission.end) && <span class="badge">{t('readOnly')}</span>}
-          </span>
-        );
-      })}
-    </p>
+    <>
+      {note}
+      <p class="links own-keys">
+        <span class="muted">{t('own.keys')}</span>
+        {readable.map((permission, i) => {
+          const scope = scopeOf(permission);
+          const name = showKey(scope.key);
+          const params = { [scope.kind === 'key' && page === 'keys' ? 'key' : 'prefix']: name };
+          return (
+            <span key={i}>
+              {scope.kind === 'range' ? (
+                `${name} … ${showKey(scope.end)}`
+              ) : (
+                <a href={formatRoute({ page, params })}>{name}</a>
+              )}
+              {!rights.canWrite(permission.key, permission.end) && <span class="badge">{t('readOnly')}</span>}
+            </span>
+          );
+        })}
+      </p>
+    </>
   );
 }

@@ -1,5 +1,7 @@
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
+import { GatewayError } from '../../api/gateway.js';
+import { ROOT } from '../../api/rights.js';
 import { t } from '../../i18n/index.js';
 import { useSession } from '../../session/session.js';
 import { Confirm } from '../../ui/confirm.js';
@@ -144,16 +146,36 @@ interface UserRolesProps extends DialogProps {
 }
 
 function UserRoles({ user, roles, onChanged, onClose }: UserRolesProps): JSX.Element {
-  const { gateway } = useSession();
+  const session = useSession();
   const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set(user.roles));
-  const names = [...new Set([...roles.map(({ name }) => name), 'root'])];
+  /** The roles as the dialog has last seen or left them. Those that others change meanwhile stay as they are. */
+  const [saved, setSaved] = useState<ReadonlySet<string>>(chosen);
+  const [partly, setPartly] = useState('');
+  const names = [...new Set([...roles.map(({ name }) => name), ROOT])];
+  // Each role takes a call. Root cannot lose its role, so that is tried first; others may need theirs until the end.
+  const ordered = user.name === ROOT ? [ROOT, ...names] : [...names.filter((role) => role !== ROOT), ROOT];
   const save = async (): Promise<void> => {
-    for (const role of names) {
-      if (chosen.has(role) === user.roles.includes(role)) continue;
-      if (chosen.has(role)) await gateway.call('auth/user/grant', { user: user.name, role });
-      else await gateway.call('auth/user/revoke', { name: user.name, role });
+    const now = new Set(saved);
+    const changed = [...new Set(ordered)].filter((role) => chosen.has(role) !== saved.has(role));
+    try {
+      for (const role of changed) {
+        if (chosen.has(role)) await session.gateway.call('auth/user/grant', { user: user.name, role });
+        else await session.gateway.call('auth/user/revoke', { name: user.name, role });
+        if (!now.delete(role)) now.add(role);
+      }
+    } catch (error) {
+      const left = changed.filter((role) => chosen.has(role) !== now.has(role));
+      const values = { user: user.name, roles: [...now].join(', ') || '–', left: left.join(', ') };
+      const text = left.length < changed.length ? t('user.partlySaved', values) : '';
+      setPartly(text);
+      setSaved(now);
+      // A signed token ends with the first change, and the login then replaces this dialog.
+      if (error instanceof GatewayError) session.report(error);
+      if (session.isLoginNeeded.peek()) session.interrupted.value = text;
+      throw error;
+    } finally {
+      await onChanged();
     }
-    await onChanged();
   };
   return (
     <Confirm title={t('user.changeRoles', { user: user.name })} action={t('save')} run={save} onClose={onClose}>
@@ -172,6 +194,7 @@ function UserRoles({ user, roles, onChanged, onClose }: UserRolesProps): JSX.Ele
           {role}
         </label>
       ))}
+      {partly !== '' && <p class="note">{partly}</p>}
     </Confirm>
   );
 }

@@ -7,7 +7,7 @@ import { type Task, useTask } from '../../ui/task.js';
 import type { Exported } from '../../worker/jobs.js';
 import { runJob } from '../../worker/run-job.js';
 
-export interface Export extends Omit<Task, 'run'> {
+export interface Export extends Omit<Task, 'run' | 'read'> {
   /** How far it has come; `undefined` before the first one, and after an error. */
   readonly status: string | undefined;
   /** @param selection  default: all keys with the prefix */

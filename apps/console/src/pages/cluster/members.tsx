@@ -48,8 +48,8 @@ export function Members({ state, isReadOnly, onChanged }: MembersProps): JSX.Ele
     });
     return [
       ...(member.name === '' ? [{ label: t('member.start'), onSelect: () => setStartedId(member.id) }] : []),
-      ...(member.isLearner ? [item('promote')] : []),
-      ...(leader !== undefined && !member.isLearner && !member.isLeader ? [item('lead')] : []),
+      ...(member.isLearner && member.isConnected ? [item('promote')] : []),
+      ...(leader !== undefined && member.isConnected && !member.isLearner && !member.isLeader ? [item('lead')] : []),
       item('remove', true),
     ];
   };

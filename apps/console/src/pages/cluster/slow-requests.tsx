@@ -1,5 +1,5 @@
 import type { JSX } from 'preact';
-import { locale, t } from '../../i18n/index.js';
+import { t, timeText } from '../../i18n/index.js';
 import { numberText } from '../../i18n/number-text.js';
 import { useSession } from '../../session/session.js';
 import { OneLine } from '../../ui/one-line.js';
@@ -58,7 +58,7 @@ export function SlowRequests(): JSX.Element {
               {page.map(({ time, tookMs, method, remote, content }) => (
                 <tr key={`${time} ${method} ${remote}`}>
                   <td class="number">{durationText(tookMs)}</td>
-                  <td class="time-of-day if-wide">{new Date(time).toLocaleTimeString(locale())}</td>
+                  <td class="time-of-day if-wide">{timeText(new Date(time))}</td>
                   <td class="call">{method.slice(method.lastIndexOf('.') + 1)}</td>
                   <td class="id">
                     <OneLine text={content || '–'} />

@@ -30,6 +30,8 @@ export function FolderHistory({ prefix, hasOnlyDeletes, canWrite }: FolderHistor
   const task = useTask();
   const closed = useMemo(() => new AbortController(), []);
   const reader = useRef<AsyncGenerator<ChangedRevision, number>>(undefined);
+  /** The last revision that is shown. */
+  const last = useRef<number>(undefined);
   const [revisions, setRevisions] = useState<readonly ChangedRevision[]>([]);
   /** Where the history begins, once it is read to there. */
   const [oldest, setOldest] = useState<number>();
@@ -38,8 +40,8 @@ export function FolderHistory({ prefix, hasOnlyDeletes, canWrite }: FolderHistor
   const range = rangeOf({ folder: prefix });
 
   const readMore = (): Promise<void> =>
-    task.run(async () => {
-      const newest = (revisions.at(-1)?.revision ?? (await keys.count(range.from, range.end)).revision + 1) - 1;
+    task.read(async () => {
+      const newest = (last.current ?? (await keys.count(range.from, range.end)).revision + 1) - 1;
       const options = { newest, maxKeys: MAX_NAMED_KEYS, hasOnlyDeletes, signal: closed.signal };
       const history = reader.current ?? readHistory(transferStore, range, options);
       // An error ends a generator. The next attempt then continues after the last revision that is shown.
@@ -47,6 +49,7 @@ export function FolderHistory({ prefix, hasOnlyDeletes, canWrite }: FolderHistor
       for (let count = 0; count < PAGE_REVISIONS; count++) {
         const next = await history.next();
         if (next.done) return setOldest(next.value);
+        last.current = next.value.revision;
         setRevisions((shown) => [...shown, next.value]);
       }
       reader.current = history;

@@ -19,6 +19,7 @@ import { ExportDialog } from '../actions/export-dialog.js';
 import { MoveDialog } from '../actions/move-dialog.js';
 import { RestoreDialog } from '../actions/restore-dialog.js';
 import { EntryLink } from './links.js';
+import { noKeysText } from './no-keys-text.js';
 import { Size, USAGE_REST_FACTOR } from './usage-view.js';
 import { type Changes, useFollowing } from './use-changes.js';
 
@@ -97,7 +98,7 @@ export function FolderTable({
     }
     setList({ entries, hasMore: from !== undefined });
   };
-  useFollowing(() => task.run(read), { ...changes, own: changes.own + pages }, REST_FACTOR);
+  useFollowing(() => task.read(read), { ...changes, own: changes.own + pages }, REST_FACTOR);
 
   const hasSizes = revision === undefined && list?.entries.some((entry) => 'folder' in entry) === true;
   const measure = async (): Promise<void> => {
@@ -186,9 +187,7 @@ export function FolderTable({
         </p>
       )}
       {rows.length === 0 ? (
-        <p class="muted">
-          {t(search ? 'search.none' : prefix === '' ? 'tree.empty' : 'tree.emptyPrefix', { prefix: keyLabel(prefix) })}
-        </p>
+        <p class="muted">{search ? t('search.none') : noKeysText(rights.value, prefix)}</p>
       ) : (
         <DataTable
           label={t('folder.content')}

@@ -36,10 +36,11 @@ export function HistoryView({ name, current, isReadOnly }: HistoryViewProps): JS
 
   useEffect(() => {
     const closed = new AbortController();
-    void reading.run(async () => {
+    void reading.read(async (onRecovered) => {
       const { oldest, newest } = await session.readRevisions();
       const next = new KeyHistory((await keys.get(name, oldest)).kv);
       if (closed.signal.aborted) return;
+      onRecovered();
       setHistory(next);
       setSynced(oldest >= newest);
       for await (const events of keys.watch(name, '', oldest + 1, closed.signal, () => setSynced(true)))

@@ -1,4 +1,4 @@
-import { endOfPrefix, type Key, parseKey, showKey } from '@kontiki/transfer';
+import { endOfPrefix, type Key, parseKey } from '@kontiki/transfer';
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { t } from '../../i18n/index.js';
@@ -12,6 +12,7 @@ import { OwnKeys } from '../access/own-keys.js';
 import { KeySearch, type SearchPage } from './key-search.js';
 import { KeyTree, type ListFolder, type TreeRow } from './key-tree.js';
 import { selecting } from './links.js';
+import { noKeysText } from './no-keys-text.js';
 import { TreeView } from './tree-view.js';
 import { type Changes, useFollowing } from './use-changes.js';
 
@@ -116,17 +117,17 @@ function Tree({ revision, prefix, separator: divider, selected, changes, onSelec
   const isOpened = useRef(false);
   const read = async (): Promise<void> => {
     if (isOpened.current) return tree.reload();
-    isOpened.current = true;
     await tree.open();
+    isOpened.current = true;
     // A user who may not read all keys begins at her first ones.
     const shown = selected || (rights.peek().firstReadable(prefix, endOfPrefix(prefix))?.from ?? '');
     if (shown.startsWith(prefix) && (selected !== '' || shown > (prefix || '\0'))) await tree.reveal(shown);
   };
-  useFollowing(() => task.run(read), changes, REST_FACTOR);
+  useFollowing(() => task.read(read), changes, REST_FACTOR);
   const revealed = useRef(selected);
   useEffect(() => {
     // It was chosen in a table or by a link.
-    if (selected !== revealed.current && selected.startsWith(prefix)) void task.run(() => tree.reveal(selected));
+    if (selected !== revealed.current && selected.startsWith(prefix)) void task.read(() => tree.reveal(selected));
     revealed.current = selected;
   }, [selected]);
   const rows = tree.rows.value;
@@ -134,15 +135,15 @@ function Tree({ revision, prefix, separator: divider, selected, changes, onSelec
     <>
       <Problem error={task.error} />
       {rows.length === 0 && tree.isLoaded && task.error === undefined && (
-        <p class="muted inset">{t(prefix === '' ? 'tree.empty' : 'tree.emptyPrefix', { prefix: showKey(prefix) })}</p>
+        <p class="muted inset">{noKeysText(rights.value, prefix)}</p>
       )}
       <TreeView
         rows={rows}
         selected={selected}
         found={divider === '' ? '' : undefined}
         onSelect={onSelect}
-        onToggle={(folder, isOpen) => void task.run(async () => (isOpen ? tree.open(folder) : tree.close(folder)))}
-        onMore={(folder) => void task.run(() => tree.loadMore(folder))}
+        onToggle={(folder, isOpen) => void task.read(async () => (isOpen ? tree.open(folder) : tree.close(folder)))}
+        onMore={(folder) => void task.read(() => tree.loadMore(folder))}
       />
     </>
   );
@@ -171,7 +172,7 @@ function Results({ revision, prefix, find, inValues, selected, onSelect }: Resul
     };
     return new KeySearch(read, prefix);
   }, [keys, find, inValues, revision, prefix]);
-  const more = (): void => void task.run(() => search.loadMore());
+  const more = (): void => void task.read(() => search.loadMore());
   useEffect(() => {
     more();
     return () => search.stop();

@@ -62,7 +62,10 @@ export function KeysPage(): JSX.Element {
     { label: t('usage.title'), onSelect: () => router.set({ ...all, tab: 'usage', rev: '' }) },
     ...(isReadOnly ? [] : [{ label: t('import.title'), onSelect: () => setImporting(true) }]),
   ];
-  const shownFolder = folder === undefined ? home : folder === NO_PREFIX ? '' : parseKey(folder);
+  const chosen = folder === undefined ? home : folder === NO_PREFIX ? '' : parseKey(folder);
+  // Deleted keys are in no tree, so only the prefix can narrow a list of changes.
+  const isNarrowed = (tab === 'deleted' || tab === 'history') && !chosen.startsWith(parseKey(prefix));
+  const shownFolder = isNarrowed ? parseKey(prefix) : chosen;
   /** In the folder that is shown, if the user may write there. */
   const create = (): void => {
     const start = rights.value.canWrite(shownFolder, endOfPrefix(shownFolder)) ? shownFolder : newKeyPrefix!;

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { timeText } from '../../i18n/index.js';
 import { revisionOf } from './revision-of.js';
 
 const at = (time: string): number => new Date(`2027-03-${time}`).getTime() / 1000;
@@ -18,6 +19,8 @@ it.each([
   ['23:30', 20],
   ['2027-03-02', 20],
   [new Date(at('02T09:30') * 1000).toISOString(), 30],
+  [timeText(new Date(at('02T09:30') * 1000)), 30],
+  ['2027-03-01 23:30:00 – 09:30:00', 30],
   ['2027-03-01 10:00', 'time.tooOld'],
   ['2027-03-03 10:00', 'time.future'],
   ['2027-02-30', 'time.invalid'],

@@ -5,7 +5,7 @@ const TIME =
 
 /**
  * The revision that the user means with a number, or with a time. A time without a zone is local, and one without a
- * date is within the last 24 hours.
+ * date is within the last 24 hours. Of a period, as the console prints it for an estimate, the end counts.
  *
  * @returns the id of a text if there is no such revision
  */
@@ -14,7 +14,11 @@ export function revisionOf(
   revisions: Revisions,
   now: Date,
 ): number | 'time.invalid' | 'time.future' | 'time.tooOld' {
-  const typed = text.trim().replace(/\s+/g, ' ').replace(/^~/, '').toUpperCase();
+  const typed = text
+    .trim()
+    .replace(/\s+/g, ' ')
+    .replace(/^(~|.* – )/, '')
+    .toUpperCase();
   let revision: number | undefined = Number(typed);
   if (!/^\d+$/.test(typed)) {
     const date = parseTime(typed, now);

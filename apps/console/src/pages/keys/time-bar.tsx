@@ -16,7 +16,7 @@ export function TimeBar({ revision }: { readonly revision: number | undefined })
   const bounds = session.revisions.value;
   const [moved, setMoved] = useState<number>();
 
-  const readBounds = (): Promise<void> => task.run(async () => void (await session.readRevisions()));
+  const readBounds = (): Promise<void> => task.read(async () => void (await session.readRevisions()));
   useEffect(() => void readBounds(), []);
   useEffect(() => {
     if (moved === undefined) return;

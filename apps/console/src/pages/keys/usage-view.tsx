@@ -38,7 +38,7 @@ export function UsageView({ query, changes }: { readonly query: UsageQuery; read
     return () => clearInterval(timer);
   }, []);
   const read = async (): Promise<void> => setUsage(await readUsage(gateway, rights.value, query));
-  useFollowing(() => task.run(read), { ...changes, noticed: changes.noticed + ticks }, USAGE_REST_FACTOR);
+  useFollowing(() => task.read(read), { ...changes, noticed: changes.noticed + ticks }, USAGE_REST_FACTOR);
   if (usage === undefined) return task.error === undefined ? <Loading /> : <Problem error={task.error} />;
   const { entries, windowSeconds } = usage;
   const total = totalOf(entries);

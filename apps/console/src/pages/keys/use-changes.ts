@@ -32,11 +32,11 @@ export function useChanges(isFollowing: boolean): [Changes, () => void] {
       known = newest;
       setChanges(({ own, noticed }) => ({ own, noticed: noticed + 1 }));
     };
-    // If the member does not respond, the shell says so.
-    const timer = setInterval(() => check().catch(() => {}), CHECK_MS);
+    // If the member does not respond, the shell says so. What could not be read meanwhile is read when it is back.
+    const timer = setInterval(() => check().catch(() => (known = 0)), CHECK_MS);
     return () => clearInterval(timer);
   }, [session, isFollowing]);
-  const own = changes.own + session.actions.endings.value;
+  const own = changes.own + session.actions.endings.value + session.rightsChanges.value;
   const all = useMemo(() => ({ own, noticed: changes.noticed }), [own, changes.noticed]);
   return [all, () => setChanges(({ own, noticed }) => ({ own: own + 1, noticed }))];
 }

@@ -1,9 +1,11 @@
 import type { ClientsReport, ListedClient, ListedWatch } from '@kontiki/diagnosis';
 import { type Key, parseKey, showKey } from '@kontiki/transfer';
 import type { JSX } from 'preact';
+import { useState } from 'preact/hooks';
 import { readClients } from '../../api/clients.js';
 import { t, timeText } from '../../i18n/index.js';
 import { useSession } from '../../session/session.js';
+import { Check } from '../../ui/check.js';
 import { durationText } from '../../ui/duration-text.js';
 import { Filter } from '../../ui/filter.js';
 import { Loading } from '../../ui/loading.js';
@@ -66,7 +68,11 @@ function KeyFacts(props: { about: NonNullable<ClientsReport['key']>; members: Cl
 
 function MemberClients({ member }: { readonly member: ClientsReport['members'][number] }): JSX.Element {
   const { name, problem, clients } = member;
-  const [page, pager] = usePages(clients, PAGE_CLIENTS);
+  const [showsOwn, setShowsOwn] = useState(false);
+  // Each tab of the console has several connections, which would hide the programs.
+  const others = clients.filter(({ userAgent }) => userAgent !== navigator.userAgent);
+  const ownCount = clients.length - others.length;
+  const [page, pager] = usePages(showsOwn ? clients : others, PAGE_CLIENTS);
   return (
     <section class="card">
       <h2>{t('clients.member', { name })}</h2>
@@ -75,6 +81,7 @@ function MemberClients({ member }: { readonly member: ClientsReport['members'][n
       ) : (
         <p class="problem">{t('clients.silent', { problem })}</p>
       )}
+      {ownCount > 0 && <Check label={t('clients.own', { count: ownCount })} isOn={showsOwn} onChange={setShowsOwn} />}
       {page.length > 0 && (
         <Scroller label={t('clients.member', { name })}>
           <table class="log">

@@ -55,3 +55,24 @@ it('exports a value that is not UTF-8 with its bytes', () => {
 it('finds the events that contain all words, in the key or the value', () => {
   expect(['V7 a', ' a  v ', 'a v8'].map((text) => containsText(event(7), text))).toEqual([true, true, false]);
 });
+
+it('counts what waits and what is dropped, beyond what it keeps', () => {
+  const log = new EventLog();
+  log.add([event(1)]);
+  log.pause();
+  log.add(Array.from({ length: 2500 }, (_, i) => event(2 + i)));
+  expect([log.waitingCount, log.droppedCount]).toEqual([2500, 500]);
+  log.resume();
+  expect(log.droppedCount).toBe(501);
+});
+
+it.each([
+  [{ oldest: 1, newest: 20 }, 7, undefined],
+  [{ oldest: 10, newest: 20 }, 11, { first: 7, last: 10 }],
+  [{ oldest: 1, newest: 50_000 }, 40_001, { first: 7, last: 40_000 }],
+])('continues where it ended, or names the gap, with the revisions %j', (bounds, first, gap) => {
+  const log = new EventLog();
+  expect(log.connect({ oldest: 1, newest: 5 })).toBe(6);
+  log.add([event(6)]);
+  expect([log.connect(bounds), log.gap.value]).toEqual([first, gap]);
+});

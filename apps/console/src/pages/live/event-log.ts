@@ -7,10 +7,20 @@ import { searchWordsOf } from '../../values/search-words.js';
 const MAX_EVENTS = 2000;
 /** Of their values, which a search reads in one task. */
 const MAX_BYTES = 16 * 2 ** 20;
+/** To catch up with more revisions, the member would send all their values, only for the page to drop most. */
+const MAX_MISSED_REVISIONS = 10_000;
 
 export interface LoggedEvent extends KeyEvent {
   /** When the page received it. */
   readonly time: Date;
+  /** Whether it happened earlier, while the page was not connected. */
+  readonly isLate?: boolean;
+}
+
+/** Revisions whose events were not received, or not all of them. */
+export interface Gap {
+  readonly first: number;
+  readonly last: number;
 }
 
 /** The last events, newest first. While it is paused, events are counted and appear afterwards. */
@@ -19,6 +29,11 @@ export class EventLog {
   readonly #waiting = signal<readonly LoggedEvent[]>([]);
   readonly #isPaused = signal(false);
   readonly #count = signal(0);
+  readonly #gap = signal<Gap | undefined>(undefined);
+  #countAtPause = 0;
+  /** The first revision whose events are still to come. */
+  #next: number | undefined;
+  #connectedAt = 0;
 
   get events(): ReadonlySignal<readonly LoggedEvent[]> {
     return this.#events;
@@ -38,15 +53,49 @@ export class EventLog {
     return this.#count;
   }
 
-  /** @param events  in the order of their revisions */
+  /** Of the events since the pause began, also those that are left out. */
+  get waitingCount(): number {
+    return this.#count.value - this.#countAtPause;
+  }
+
+  /** Of the events that were received, but are no longer kept. */
+  get droppedCount(): number {
+    return this.#count.value - this.#events.value.length - this.#waiting.value.length;
+  }
+
+  /** It spans all gaps so far. */
+  get gap(): ReadonlySignal<Gap | undefined> {
+    return this.#gap;
+  }
+
+  /**
+   * Notes a new connection.
+   * @param revisions  those that the member has now
+   * @returns the revision from which to watch: where the last connection ended, if possible
+   */
+  connect({ oldest, newest }: { readonly oldest: number; readonly newest: number }): number {
+    const wanted = this.#next ?? newest + 1;
+    // A compaction may have removed the deletes of its own revision.
+    const first = Math.min(newest + 1, Math.max(wanted, oldest + 1, newest + 1 - MAX_MISSED_REVISIONS));
+    if (first > wanted) this.#gap.value = { first: this.#gap.peek()?.first ?? wanted, last: first - 1 };
+    this.#connectedAt = newest;
+    this.#next = first;
+    return first;
+  }
+
+  /** @param events  of whole revisions, in the order of their revisions */
   add(events: readonly KeyEvent[], time: Date = new Date()): void {
     this.#count.value += events.length;
     const target = this.#isPaused.value ? this.#waiting : this.#events;
-    const logged = events.map((event): LoggedEvent => ({ ...event, time }));
+    const logged = events.map(
+      (event): LoggedEvent => ({ ...event, time, isLate: event.kv.modRevision <= this.#connectedAt }),
+    );
+    this.#next = events.at(-1)!.kv.modRevision + 1;
     target.value = newestOf([...logged.reverse(), ...target.value]);
   }
 
   pause(): void {
+    this.#countAtPause = this.#count.value;
     this.#isPaused.value = true;
   }
 

@@ -1,8 +1,8 @@
 import { containsSecret, endOfPrefix, fromBytes, isSecretName, parseKey, showKey } from '@kontiki/transfer';
 import type { JSX } from 'preact';
-import { useEffect, useMemo, useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import { Code, GatewayError } from '../../api/gateway.js';
-import { locale, t } from '../../i18n/index.js';
+import { t, timeText } from '../../i18n/index.js';
 import { formatRoute } from '../../session/route.js';
 import { useSession } from '../../session/session.js';
 import { Concealed } from '../../ui/concealed.js';
@@ -12,51 +12,55 @@ import { usePages } from '../../ui/pager.js';
 import { saveFile } from '../../ui/save-file.js';
 import { Scroller } from '../../ui/scroller.js';
 import { Problem, useTask } from '../../ui/task.js';
+import { Written } from '../../ui/written.js';
 import { summaryOf } from '../../values/excerpts.js';
 import { OwnKeys } from '../access/own-keys.js';
 import { containsText, EventLog, exportEvents, type LoggedEvent } from './event-log.js';
 
 const MAX_VALUE = 120;
-/** Pause before a lost connection is opened again. */
-const RETRY_MS = 2000;
+
+/** The log outlives its page, so that a look at a key or a new login loses neither the list nor what happens meanwhile. */
+let kept: { readonly id: string; readonly log: EventLog } | undefined;
 
 /** Events as they come. */
 export function Events(): JSX.Element {
-  const { keys, router, rights } = useSession();
+  const session = useSession();
+  const { keys, router } = session;
   const task = useTask();
   const { prefix = '', find: text = '' } = router.route.value.params;
-  /** `undefined` until it is known from which revision on events are shown. */
-  const [isInterrupted, setInterrupted] = useState<boolean>();
+  const rights = session.rights.value;
+  const wanted = { from: parseKey(prefix), end: endOfPrefix(parseKey(prefix)) };
+  // If she may read none of it, the server says so.
+  const { from, end } = rights.firstReadable(wanted.from, wanted.end) ?? wanted;
   /** The first key of the part that is shown, if the user may not read all keys with the prefix. */
-  const [part, setPart] = useState<string>();
-  const log = useMemo(() => new EventLog(), [prefix]);
+  const part = rights.canRead(wanted.from, wanted.end) ? undefined : from;
+  const id = JSON.stringify([session.user.value, from, end]);
+  if (kept?.id !== id) kept = { id, log: new EventLog() };
+  const { log } = kept;
+  /** The log of which it is known from which revision on it has events. */
+  const [connected, setConnected] = useState<EventLog>();
   useEffect(() => {
     const closed = new AbortController();
-    const wanted = { from: parseKey(prefix), end: endOfPrefix(parseKey(prefix)) };
-    // If she may read none of it, the server says so.
-    const { from, end } = rights.peek().firstReadable(wanted.from, wanted.end) ?? wanted;
-    setPart(rights.peek().canRead(wanted.from, wanted.end) ? undefined : from);
-    setInterrupted(undefined);
-    void task.run(async () => {
-      let next: number | undefined;
-      while (!closed.signal.aborted) {
-        try {
-          const { revision } = await keys.get(from || '\0');
-          next ??= revision + 1;
-          setInterrupted(false);
-          for await (const events of keys.watch(from, end, next, closed.signal)) {
-            log.add(events);
-            next = events.at(-1)!.kv.modRevision + 1;
-          }
-        } catch (error) {
-          if (!(error instanceof GatewayError) || error.code !== Code.Unavailable) throw error;
-        }
-        if (!closed.signal.aborted) setInterrupted(true);
-        await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
+    void task.read(async (onRecovered) => {
+      // Unlike the record of revisions, a read checks the permission, and is confirmed by the leader.
+      const { revision: newest } = await keys.get(from || '\0');
+      const { oldest } = await session.readRevisions();
+      if (closed.signal.aborted) return;
+      const first = log.connect({ oldest, newest });
+      onRecovered();
+      setConnected(log);
+      try {
+        for await (const events of keys.watch(from, end, first, closed.signal)) log.add(events);
+      } catch (error) {
+        // After a compaction, the next connection notes the gap.
+        if ((error as GatewayError).code !== Code.OutOfRange) throw error;
+        throw new GatewayError(Code.Unavailable, (error as Error).message);
       }
     });
     return () => closed.abort();
-  }, [keys, log]);
+  }, [log]);
+  const isInterrupted = task.error instanceof GatewayError && task.error.code === Code.Unavailable;
+  const gap = log.gap.value;
   const events = text === '' ? log.events.value : log.events.value.filter((event) => containsText(event, text));
   const [page, pager] = usePages(events);
   const isPaused = log.isPaused.value;
@@ -67,7 +71,7 @@ export function Events(): JSX.Element {
         <Filter name="find" label={t('filter.text')} hint={t('events.search')} shortcut="/" />
         <span class="space" />
         <button type="button" data-shortcut="p" onClick={() => (isPaused ? log.resume() : log.pause())}>
-          {isPaused ? t('events.resume', { count: log.waiting.value.length }) : t('events.pause')}
+          {isPaused ? t('events.resume', { count: log.waitingCount }) : t('events.pause')}
         </button>
         <button
           type="button"
@@ -81,13 +85,16 @@ export function Events(): JSX.Element {
       {part !== undefined && task.error === undefined && (
         <p class="muted">{t('events.part', { key: showKey(part) })}</p>
       )}
-      <Problem error={task.error} />
-      {isInterrupted && (
+      {isInterrupted ? (
         <p class="problem" role="alert">
           {t('events.interrupted')}
         </p>
+      ) : (
+        <Problem error={task.error} />
       )}
-      {isInterrupted === undefined && task.error === undefined ? (
+      {gap !== undefined && <p class="note">{t('events.gap', { revisions: `${gap.first}–${gap.last}` })}</p>}
+      {log.droppedCount > 0 && <p class="note">{t('events.dropped', { count: log.droppedCount })}</p>}
+      {connected !== log && task.error === undefined ? (
         <Loading />
       ) : (
         <p class="muted">{t(log.count.value === 0 ? 'events.none' : 'events.count', { count: log.count.value })}</p>
@@ -119,16 +126,18 @@ export function Events(): JSX.Element {
   );
 }
 
-function EventRow({ event: { type, kv, time } }: { readonly event: LoggedEvent }): JSX.Element {
+function EventRow({ event: { type, kv, time, isLate } }: { readonly event: LoggedEvent }): JSX.Element {
   const key = showKey(kv.key);
+  // Who looks at a deletion wants the key as it was before.
+  const rev = String(type === 'put' ? kv.modRevision : kv.modRevision - 1);
   const preview = type === 'put' ? previewOf(kv.value) : '';
   return (
     <tr>
-      <td>{time.toLocaleTimeString(locale())}</td>
+      <td>{isLate ? <Written revision={kv.modRevision} /> : timeText(time)}</td>
       <td class="id if-wide">{kv.modRevision}</td>
       <td class={type}>{t(`event.${type}`)}</td>
       <td class="id">
-        <a href={formatRoute({ page: 'keys', params: { key } })}>{key}</a>
+        <a href={formatRoute({ page: 'keys', params: { key, rev } })}>{key}</a>
       </td>
       <td class="id">
         {preview !== '' && <Concealed isSecret={isSecretName(kv.key) || containsSecret(preview)}>{preview}</Concealed>}

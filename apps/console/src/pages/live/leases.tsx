@@ -2,12 +2,11 @@ import { containsSecret, decodeText, isSecretName, type Key, showKey } from '@ko
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { Code, GatewayError } from '../../api/gateway.js';
-import { type Lease, MAX_LEASES, readLeases, revokeLease } from '../../api/leases.js';
+import { type Lease, MAX_LEASES, readLeases } from '../../api/leases.js';
 import { t } from '../../i18n/index.js';
 import { formatRoute } from '../../session/route.js';
 import { useSession } from '../../session/session.js';
 import { Concealed } from '../../ui/concealed.js';
-import { Confirm } from '../../ui/confirm.js';
 import { durationText } from '../../ui/duration-text.js';
 import { Loading } from '../../ui/loading.js';
 import { firstOfPage, Pager, usePages } from '../../ui/pager.js';
@@ -17,6 +16,7 @@ import { Problem } from '../../ui/task.js';
 import { TimeLeft, useSeconds } from '../../ui/time-left.js';
 import { Written } from '../../ui/written.js';
 import { type Queue, readQueues } from './queues.js';
+import { RevokeDialog } from './revoke-dialog.js';
 
 /** Between, the page counts down by itself. */
 const REFRESH_MS = 5000;
@@ -54,7 +54,7 @@ interface SomeLeasesProps {
 function SomeLeases({ offset, first, onPage }: SomeLeasesProps): JSX.Element {
   const session = useSession();
   const { gateway, keys, settings, isQuorumLost } = session;
-  const [revoked, setRevoked] = useState<Lease>();
+  const [revoked, setRevoked] = useState<string>();
   const nowMs = useSeconds();
   const read = async (signal: AbortSignal): Promise<State | undefined> => {
     // Only a leader knows the times, and the requests that wait for one would take all connections of the page.
@@ -84,7 +84,7 @@ function SomeLeases({ offset, first, onPage }: SomeLeasesProps): JSX.Element {
           queues.length === 0 && <p class="muted">{t('queues.none')}</p>
         )}
         {queues.map((queue) => (
-          <QueueTable key={queue.name} queue={queue} />
+          <QueueTable key={queue.name} queue={queue} onRevoke={setRevoked} />
         ))}
         {queuesPager}
       </section>
@@ -126,7 +126,7 @@ function SomeLeases({ offset, first, onPage }: SomeLeasesProps): JSX.Element {
                     {!settings.isReadOnly && (
                       <td class="end">
                         {lease.keys.every((key) => session.canWrite(key)) && (
-                          <button type="button" class="dangerous" onClick={() => setRevoked(lease)}>
+                          <button type="button" class="dangerous" onClick={() => setRevoked(lease.id)}>
                             {t('lease.revoke')}
                           </button>
                         )}
@@ -140,20 +140,7 @@ function SomeLeases({ offset, first, onPage }: SomeLeasesProps): JSX.Element {
         )}
         <Pager first={first} size={PAGE_LEASES} count={count} onChange={onPage} />
       </section>
-      {revoked !== undefined && (
-        <Confirm
-          title={t('lease.revoke')}
-          action={t('lease.revoke')}
-          isDangerous
-          run={async () => {
-            await revokeLease(gateway, revoked.id);
-            refresh();
-          }}
-          onClose={() => setRevoked(undefined)}
-        >
-          <p>{t('lease.revokeExplained', { count: revoked.keys.length })}</p>
-        </Confirm>
-      )}
+      {revoked !== undefined && <RevokeDialog id={revoked} onRevoked={refresh} onClose={() => setRevoked(undefined)} />}
     </>
   );
 }
@@ -183,8 +170,14 @@ function Proclaimed({ name, value }: { readonly name: Key; readonly value: Uint8
   return <Concealed isSecret={isSecret}>{text}</Concealed>;
 }
 
-function QueueTable({ queue: { name, contenders } }: { readonly queue: Queue }): JSX.Element {
-  const { rights } = useSession();
+interface QueueTableProps {
+  readonly queue: Queue;
+  readonly onRevoke: (lease: string) => void;
+}
+
+function QueueTable({ queue: { name, contenders }, onRevoke }: QueueTableProps): JSX.Element {
+  const session = useSession();
+  const { rights } = session;
   // Candidates of elections have one, and it says who they are. Locks have none.
   const hasValues = contenders.some(({ value }) => value.length > 0);
   const [page, pager] = usePages(
@@ -199,13 +192,16 @@ function QueueTable({ queue: { name, contenders } }: { readonly queue: Queue }):
           <tr>
             <th scope="col">{t('queue.state')}</th>
             {hasValues && <th scope="col">{t('value')}</th>}
-            <th scope="col">{t('queue.since')}</th>
+            <th scope="col">{t('queue.asked')}</th>
             <th scope="col">{t('lease.remaining')}</th>
             <th scope="col" class="if-wide">
               {t('queue.token')}
             </th>
             <th scope="col" class="if-wide">
               {t('fact.lease')}
+            </th>
+            <th scope="col">
+              <span class="unseen">{t('actions')}</span>
             </th>
           </tr>
         </thead>
@@ -228,6 +224,13 @@ function QueueTable({ queue: { name, contenders } }: { readonly queue: Queue }):
               </td>
               <td class="id if-wide">{fencingToken}</td>
               <td class="id if-wide">{lease}</td>
+              <td class="end">
+                {session.canWrite(`${name}/${lease}`) && (
+                  <button type="button" class="dangerous" onClick={() => onRevoke(lease)}>
+                    {t('queue.end')}
+                  </button>
+                )}
+              </td>
             </tr>
           ))}
         </tbody>
