@@ -76,3 +76,17 @@ it('lists keys and folders, whatever bytes they have', async () => {
   });
   expect(Object.fromEntries(requests[0]!)).toMatchObject({ prefix: btoa('\xff'), separator: btoa('/'), revision: '7' });
 });
+
+it('yields no part of a revision if the watch ends between its fragments', async () => {
+  const events = (...revisions: number[]) => revisions.map((revision) => ({ kv: { mod_revision: `${revision}` } }));
+  const responses = [events(2, 3), events(3, 4)].map((events) => ({ result: { events, fragment: true } }));
+  const body = responses.map((each) => `${JSON.stringify(each)}\n`).join('');
+  const keys = new KeyStore(new Gateway(async () => new Response(body)));
+  const seen: number[][] = [];
+  const follow = async () => {
+    for await (const batch of keys.watch('a', 'b', 2, new AbortController().signal))
+      seen.push(batch.map(({ kv }) => kv.modRevision));
+  };
+  await expect(follow()).rejects.toThrow('ended the watch');
+  expect(seen).toEqual([[2], [3, 3]]);
+});

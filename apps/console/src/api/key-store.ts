@@ -75,6 +75,9 @@ export interface Put {
 /** After this time the keys that the member has are more useful than none. */
 const MAX_CONFIRMATION_MS = 2000;
 
+/** Pause between the progress requests of a synced watch. */
+const PROGRESS_MS = 5000;
+
 /** Keys through the gateway. Methods throw GatewayError. */
 export class KeyStore {
   readonly #gateway: Gateway;
@@ -175,7 +178,8 @@ export class KeyStore {
   }
 
   /**
-   * Yields the changes of a range from a revision on, then those that follow, in batches of one response.
+   * Yields the changes of a range from a revision on, then those that follow, in batches of whole revisions.
+   * @param onSynced  is called now and then with a revision up to which all changes have been yielded
    * @throws GatewayError `OutOfRange` if the revision is compacted
    */
   async *watch(
@@ -183,11 +187,12 @@ export class KeyStore {
     end: Key,
     revision: number,
     signal: AbortSignal,
-    onSynced?: () => void,
+    onSynced?: (revision: number) => void,
   ): AsyncGenerator<readonly KeyEvent[], void> {
     // A member answers a progress request only when it has sent the whole history. Only a WebSocket can repeat it.
-    let isSynced = false;
-    const poll = onSynced && (() => (isSynced ? undefined : PROGRESS_REQUEST));
+    let askAtMs = 0;
+    const poll = onSynced && (() => (performance.now() < askAtMs ? undefined : PROGRESS_REQUEST));
+    let held: readonly KeyEvent[] = [];
     for await (const response of this.#gateway.stream<WatchBody>(
       'watch',
       watchRequest(from, end, revision),
@@ -197,11 +202,15 @@ export class KeyStore {
       const { events, progress, compacted } = decodeWatch(response);
       if (compacted > 0) throw new GatewayError(Code.OutOfRange, `revisions before ${compacted} are compacted`);
       if (progress > 0) {
-        isSynced = true;
-        onSynced?.();
+        askAtMs = performance.now() + PROGRESS_MS;
+        onSynced?.(progress);
       }
-      if (events.length > 0) yield events;
+      // A fragment can end within a revision, whose other events a caller would skip after a lost connection.
+      const all = [...held, ...events];
+      held = response.fragment ? all.filter(({ kv }) => kv.modRevision === all.at(-1)!.kv.modRevision) : [];
+      if (all.length > held.length) yield all.slice(0, all.length - held.length);
     }
+    if (!signal.aborted) throw new GatewayError(Code.Unavailable, 'the server ended the watch');
   }
 
   async #range(range: object, { revision = 0, limit = 0, keysOnly = false, signal }: RangeOptions): Promise<Range> {

@@ -43,6 +43,7 @@ interface KeyValueBody {
 export interface WatchBody {
   readonly header?: { readonly revision?: string };
   readonly watch_id?: string;
+  readonly fragment?: boolean;
   readonly canceled?: boolean;
   readonly cancel_reason?: string;
   readonly compact_revision?: string;

@@ -1,5 +1,6 @@
 import { showKey } from '@kontiki/transfer';
 import type { JSX } from 'preact';
+import { useRef } from 'preact/hooks';
 import { t } from '../../i18n/index.js';
 import { formatRoute } from '../../session/route.js';
 import { useSession } from '../../session/session.js';
@@ -12,18 +13,17 @@ const REFRESH_MS = 5000;
 export function OwnKeys({ page }: { readonly page: 'keys' | 'live' }): JSX.Element | null {
   const session = useSession();
   const rights = session.rights.value;
-  // The page asks for no key that it thinks forbidden, so no refusal would tell it of a grant.
-  usePolling(
-    async () => (session.rights.peek().isRoot || document.hidden ? undefined : session.readRightsAgain()),
-    REFRESH_MS,
-  );
-  if (rights.canRead('', '\0')) return null;
+  const readable = rights.permissions.filter(({ canRead }) => canRead);
   const writeOnly = rights.permissions.filter(({ key, end }) => !rights.canRead(key, end));
+  const isLacking = useRef(false);
+  isLacking.current = readable.length === 0 || writeOnly.length > 0;
+  // The page asks for no key that it thinks forbidden, so no refusal would tell it of a grant.
+  usePolling(async () => isLacking.current && !document.hidden && session.readRightsAgain(), REFRESH_MS);
+  if (rights.canRead('', '\0')) return null;
   const keys = writeOnly
     .map(({ key, end }) => `${showKey(key === '\0' ? '' : key)}${end === '' ? '' : '…'}`)
     .join(', ');
   const note = writeOnly.length > 0 && <p class="note own-keys">{t('own.writeOnly', { keys })}</p>;
-  const readable = rights.permissions.filter(({ canRead }) => canRead);
   if (readable.length === 0) return note || <p class="muted own-keys">{t('own.none')}</p>;
   return (
     <>

@@ -76,3 +76,10 @@ it.each([
   log.add([event(6)]);
   expect([log.connect(bounds), log.gap.value]).toEqual([first, gap]);
 });
+
+it('has no gap in revisions that it has followed without an event', () => {
+  const log = new EventLog();
+  log.connect({ oldest: 1, newest: 5 });
+  log.advance(30);
+  expect([log.connect({ oldest: 20, newest: 40 }), log.gap.value]).toEqual([31, undefined]);
+});

@@ -83,6 +83,11 @@ export class EventLog {
     return first;
   }
 
+  /** Notes that all events up to a revision have arrived, so that a quiet range has no gap where it was followed. */
+  advance(revision: number): void {
+    this.#next = Math.max(this.#next ?? 0, revision + 1);
+  }
+
   /** @param events  of whole revisions, in the order of their revisions */
   add(events: readonly KeyEvent[], time: Date = new Date()): void {
     this.#count.value += events.length;

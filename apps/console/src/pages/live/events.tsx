@@ -50,7 +50,8 @@ export function Events(): JSX.Element {
       onRecovered();
       setConnected(log);
       try {
-        for await (const events of keys.watch(from, end, first, closed.signal)) log.add(events);
+        for await (const events of keys.watch(from, end, first, closed.signal, (revision) => log.advance(revision)))
+          log.add(events);
       } catch (error) {
         // After a compaction, the next connection notes the gap.
         if ((error as GatewayError).code !== Code.OutOfRange) throw error;
