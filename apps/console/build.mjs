@@ -27,7 +27,7 @@ const options = {
 };
 
 /** What is loaded later. It has its own copy of the little that it shares with the page, which otherwise would be more files to wait for. */
-const LATER = { editor: 'src/pages/keys/code-editor.ts', worker: 'src/worker/worker-main.ts' };
+const LATER = { editor: 'src/pages/keys/edit/code-editor.ts', worker: 'src/worker/worker-main.ts' };
 
 /** The files of the page by path. The names of those in assets/ contain a hash of their content. */
 export async function buildPage() {

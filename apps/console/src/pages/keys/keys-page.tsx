@@ -5,18 +5,18 @@ import { t } from '../../i18n/index.js';
 import { useSession } from '../../session/session.js';
 import { Menu } from '../../ui/menu.js';
 import { ImportDialog } from '../actions/import-dialog.js';
+import { KeyBrowser } from './browse/key-browser.js';
+import { useChanges } from './browse/use-changes.js';
+import { NewKey } from './edit/new-key.js';
+import { Unsaved } from './edit/unsaved.js';
 import { FirstSteps } from './first-steps.js';
-import { FolderDetails } from './folder-details.js';
-import { KeyBrowser } from './key-browser.js';
-import { KeyDetails } from './key-details.js';
-import { selecting } from './links.js';
-import { NewKey } from './new-key.js';
+import { FolderDetails } from './folder/folder-details.js';
+import { SearchDetails } from './folder/search-details.js';
+import { TimeBar } from './history/time-bar.js';
+import { selecting } from './links/links.js';
+import { NO_PREFIX } from './links/no-prefix.js';
 import { NoLeader } from './no-leader.js';
-import { NO_PREFIX } from './no-prefix.js';
-import { SearchDetails } from './search-details.js';
-import { TimeBar } from './time-bar.js';
-import { Unsaved } from './unsaved.js';
-import { useChanges } from './use-changes.js';
+import { KeyDetails } from './value/key-details.js';
 
 /**
  * All keys at a revision on one side, what is selected on the other. On narrow screens only one side is visible.
