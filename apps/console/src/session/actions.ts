@@ -39,7 +39,7 @@ export interface Action extends Confirmed {
 
 /** What _Undo_ would take back; `undefined` if it is not offered. */
 export function undoableWrites(kind: Action['kind'], { doneSteps, unknown }: Report): readonly Write[] | undefined {
-  if (!['delete', 'import', 'restore'].includes(kind) || unknown > 0) return undefined;
+  if (!['delete', 'import', 'move', 'restore'].includes(kind) || unknown > 0) return undefined;
   const writes = writesOf(doneSteps);
   return writes.length > 0 ? writes : undefined;
 }

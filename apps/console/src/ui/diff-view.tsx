@@ -32,9 +32,20 @@ export function DiffView({
 }: DiffViewProps): JSX.Element {
   const input = useMemo(() => [name, before, after, isJsonAsStored] as const, [name, before, after, isJsonAsStored]);
   const { result: pages, error, isStale } = useJob('compare', input);
-  const [[page], pager] = usePages(pages ?? [], 1);
   if (error !== undefined) return <Problem error={error} />;
   if (pages === undefined) return <Loading />;
+  return <DiffPages {...{ pages, isStale, isUnmarked }} />;
+}
+
+interface DiffPagesProps extends Pick<DiffViewProps, 'isUnmarked'> {
+  /** As `diffPages` returns them. */
+  readonly pages: readonly string[];
+  readonly isStale?: boolean;
+}
+
+/** Differences that the worker has found. */
+export function DiffPages({ pages, isStale = false, isUnmarked = false }: DiffPagesProps): JSX.Element {
+  const [[page], pager] = usePages(pages, 1);
   if (page === undefined && isUnmarked) return <pre class="diff" />;
   if (page === undefined) return isStale ? <Loading /> : <p class="muted">{t('diff.none')}</p>;
   return (

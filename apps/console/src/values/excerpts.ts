@@ -2,7 +2,7 @@ import { decodeText, fromUtf8, toBytes } from '@kontiki/transfer';
 import { fieldsOf } from '../api/protobuf.js';
 import { withVisibleControls } from './formats.js';
 
-const MAX_CHARACTERS = 160;
+export const MAX_CHARACTERS = 160;
 /** Equal characters that are kept before the first difference. */
 const CONTEXT = 20;
 /** A table has many values, of up to a megabyte each. */
@@ -13,10 +13,16 @@ const MAX_READ_BYTES = 8192;
  * @param values  one character per byte
  */
 export function excerptsOf(values: readonly string[]): readonly string[] {
+  const [one = '', other = ''] = values;
+  let same = 0;
+  while (same < other.length && one[same] === other[same]) same++;
   // A character that is cut would make text look like other bytes.
-  const starts = values.map((each) =>
-    each.length > MAX_READ_BYTES ? each.slice(0, MAX_READ_BYTES).replace(/[\xc0-\xff][\x80-\xbf]{0,3}$/, '') : each,
-  );
+  const from = Math.max(0, same - MAX_READ_BYTES / 2);
+  const starts = values
+    .map((each) => (from > 0 ? each.slice(from).replace(/^[\x80-\xbf]{1,3}/, '') : each))
+    .map((each) =>
+      each.length > MAX_READ_BYTES ? each.slice(0, MAX_READ_BYTES).replace(/[\xc0-\xff][\x80-\xbf]{0,3}$/, '') : each,
+    );
   const texts = starts.map(fromUtf8);
   const isText = !texts.includes(undefined);
   const whole = isText ? (texts as string[]) : starts;

@@ -1,5 +1,6 @@
 /* All work whose time grows with the size of a value or a file. It runs in a worker, so the page goes on drawing. */
 import {
+  containsSecret,
   type Entry,
   type ExportOptions,
   exportKeys,
@@ -9,6 +10,7 @@ import {
   readImportFile,
   type Selected,
   selectedStore,
+  toBytes,
 } from '@kontiki/transfer';
 import { Gateway } from '../api/gateway.js';
 import { Rights } from '../api/rights.js';
@@ -47,6 +49,7 @@ export const JOBS = {
   merge: ([base, mine, theirs]: readonly [string, string, string]): ReturnType<typeof merge> =>
     merge(base, mine, theirs),
   compare,
+  compareChanges,
   yamlProblem,
   readFile,
   writeFile,
@@ -60,6 +63,19 @@ async function show({ value, format }: { readonly value: Bytes; readonly format:
     // Any value may begin like an object.
     return { text: showValue(value, 'hex'), format: 'hex' };
   }
+}
+
+/** The differences of several keys in one job. A changed line may be far from the name that marks it as a secret. */
+function compareChanges(
+  changes: readonly (readonly [key: Key, before: string, after: string])[],
+): Promise<readonly { readonly key: Key; readonly pages: readonly string[]; readonly isSecret: boolean }[]> {
+  return Promise.all(
+    changes.map(async ([key, before, after]) => ({
+      key,
+      pages: await compare([key, toBytes(before), toBytes(after), false]),
+      isSecret: [before, after].some(containsSecret),
+    })),
+  );
 }
 
 /** @returns the pages of `diffPages` */

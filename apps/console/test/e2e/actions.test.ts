@@ -131,7 +131,7 @@ describe.skipIf(launchOptions === undefined)('the console does what it has shown
     await web.page.getByRole('alert').getByText('Written: 200 of 201').waitFor();
     await web.click('Details');
     await see('old/0 was created');
-    await web.confirm('Go on with them');
+    await web.confirm("Move them with the others' changes");
     await see('Written: 201 of 201');
     expect([await web.count('old/'), await web.stored('new/0')]).toEqual([0, 'late']);
   });
@@ -171,9 +171,9 @@ describe.skipIf(launchOptions === undefined)('the console does what it has shown
     await see('busy/1005 was written');
     await web.picture('changed');
     expect([await web.violations(), await web.count('busy/')]).toEqual([[], 201]);
-    await web.confirm('Go on without them');
+    await web.confirm("Keep the others' changes, and skip these keys");
     await see('Deleted: 200 of 201. Changed by others');
-    await web.confirm('Go on with them');
+    await web.confirm("Delete them: the others' changes are lost");
     await see('Deleted: 201 of 201');
     expect(await web.count('busy/')).toBe(0);
   });
@@ -304,7 +304,7 @@ describe.skipIf(launchOptions === undefined)('the console does what it has shown
     await web.click('Delete…');
     await web.confirm('Delete 2');
     await see('s/needle-3 was written');
-    await web.confirm('Go on with them');
+    await web.confirm("Delete them: the others' changes are lost");
     await see('Found 1');
     expect(await web.count('s/')).toBe(2);
   });

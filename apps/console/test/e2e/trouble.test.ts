@@ -65,7 +65,7 @@ describe.skipIf(launchOptions === undefined)('the console with awkward data, few
     await web.confirm('Write 302');
     await page.getByText('Written: 0 of 302').waitFor();
     await page.getByText('imp/z1200 was created').waitFor();
-    await web.confirm('Go on with them');
+    await web.confirm("Overwrite them: the others' changes are lost");
     await page.getByText('Written: 302 of 302').waitFor();
     expect([await web.stored('imp/z1200'), await web.stored('imp/z1299')]).toEqual(['v', 'v']);
     expect(await web.stored('imp/C:\\app\\x64')).toBe('path');

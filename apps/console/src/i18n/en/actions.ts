@@ -30,8 +30,12 @@ export const actions = {
   'action.unfinished': 'Not finished.',
   'action.unknown': 'Not known, and may still be applied: {count}.',
   'action.verifying': 'Checking the result: {done} of {total}',
-  'action.with': 'Go on with them',
-  'action.without': 'Go on without them',
+  'action.with.delete': "Delete them: the others' changes are lost",
+  'action.with.duplicate': "Copy them with the others' changes",
+  'action.with.import': "Overwrite them: the others' changes are lost",
+  'action.with.move': "Move them with the others' changes",
+  'action.with.restore': "Restore them: the others' changes are lost",
+  'action.without': "Keep the others' changes, and skip these keys",
   'action.written': 'Written: {done} of {total}.',
   'changed.added': 'was created',
   'changed.busy': 'changes faster than it can be read and written; pause its writer',
@@ -41,13 +45,13 @@ export const actions = {
   'changed.modified': 'was written',
   'changed.taken': 'stays out: its new name exists',
   'changed.unknown': 'is not known: it may have been done before others changed the key',
-  'changed.with.delete': 'With them, these keys are deleted whatever value they have by then.',
-  'changed.with.duplicate': 'With them, those that exist are copied with the value that they have by then.',
+  'changed.with.delete': 'Unless you skip them, these keys are deleted whatever value they have by then.',
+  'changed.with.duplicate': 'Unless you skip them, those that exist are copied with the value that they have by then.',
   'changed.with.import':
-    'With them, these keys are overwritten whatever value they have by then. A deleted key is created again, without a lease.',
-  'changed.with.move': 'With them, those that exist are moved with the value that they have by then.',
+    'Unless you skip them, these keys are overwritten whatever value they have by then. A deleted key is created again, without a lease.',
+  'changed.with.move': 'Unless you skip them, those that exist are moved with the value that they have by then.',
   'changed.with.restore':
-    'With them, these keys become what they were, whatever value they have by then: those that did not exist are deleted. The others get the lease that the plan has for them.',
+    'Unless you skip them, these keys become what they were, whatever value they have by then: those that did not exist are deleted. The others get the lease that the plan has for them.',
   'delete.explained': 'The key is removed for all clients. Its history keeps the value until the next compaction.',
   'delete.none': 'There is no such key any more.',
   'delete.selected': 'Delete what is selected?',
@@ -94,6 +98,7 @@ export const actions = {
   'import.inFile': 'In the file',
   'import.limits': 'Up to {keys} keys and {size}; in formats other than JSON {yaml}.',
   'import.new': 'New: {count}',
+  'import.notCompared': 'Not shown: the import replaces too much to keep all present values.',
   'import.prefix': 'Prefix for all keys',
   'import.profile': 'Spring profiles',
   'import.readAs': '{file} is read as {format}',
@@ -123,12 +128,18 @@ export const actions = {
   'restore.noLease': 'none',
   'restore.some': 'Restore…',
   'restore.title': 'Restore revision {revision}',
+  'restore.tooLarge':
+    'Keys that are left out because they are too near the size limit of a request. Raise --max-request-bytes to restore them: {count}',
   'undo.before': 'Before the change',
   'undo.count': 'Undo {count}',
   'undo.explained':
     'Keys get the values and leases that they had before the change, and the keys that it created are deleted.',
+  'undo.kept':
+    'Keys that the change created, and that stay because they may hold the value of a key that does not come back: {count}',
   'undo.leased':
     'Keys that had a lease and are now deleted or have another one. They are left out unless you choose otherwise: {count}',
+  'undo.partial':
+    'Only the changes in this folder are undone: you may not read all keys, or the revision has too many.',
   'undo.recreateLeased':
     'Restore them with their lease: a lock among them blocks others again, and its present holder loses it',
   'undo.since': 'Keys that have changed again since, and that are left as they are: {count}',

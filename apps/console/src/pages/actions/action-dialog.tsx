@@ -113,7 +113,7 @@ function Ending({ action, report, onUndo }: ActionDialogProps & { readonly repor
       <div class="actions">
         {left > 0 && (mustChoose ? resume('without', t('action.without')) : resume('same', t('action.continue')))}
         {left === 0 && changedSince === undefined && resume('same', t('action.check'))}
-        {canInclude && resume('with', t('action.with'))}
+        {canInclude && resume('with', t(`action.with.${kind}`))}
         {writes !== undefined && (
           <button type="button" onClick={() => onUndo(writes)}>
             {t('undo.some')}

@@ -4,11 +4,16 @@ import { useMemo, useState } from 'preact/hooks';
 import { t } from '../../i18n/index.js';
 import { Choice } from '../../ui/choice.js';
 import { Concealed } from '../../ui/concealed.js';
+import { DiffPages } from '../../ui/diff-view.js';
+import { Loading } from '../../ui/loading.js';
 import { OneLine } from '../../ui/one-line.js';
 import { usePages } from '../../ui/pager.js';
 import { Scroller } from '../../ui/scroller.js';
-import { excerptsOf } from '../../values/excerpts.js';
+import { Problem } from '../../ui/task.js';
+import { useJob } from '../../ui/use-job.js';
+import { excerptsOf, MAX_CHARACTERS } from '../../values/excerpts.js';
 import { keyLabel } from '../../values/key-label.js';
+import type { JobResult } from '../../worker/run-job.js';
 
 /** What overwrites something comes first. */
 const KINDS = ['changed', 'deleted', 'new', 'equal'] as const;
@@ -27,6 +32,12 @@ export function ChangesPreview({ plan: { changes, counts }, wanted }: ChangesPre
   const [kind, setKind] = useState(KINDS.find((each) => counts[each] > 0) ?? 'new');
   const rows = useMemo(() => changes.filter((change) => change.kind === kind), [changes, kind]);
   const [page, pager, rewind] = usePages(rows);
+  const compared = useMemo(() => {
+    const long = page.filter(needsDifference);
+    return long.length > 0 ? long.map(({ key, before, value }) => [key, before!.value!, value!] as const) : undefined;
+  }, [rows, page[0]]);
+  const { result, error, isStale } = useJob('compareChanges', compared);
+  const differences = isStale ? undefined : result;
   return (
     <>
       <div class="bar">
@@ -43,6 +54,7 @@ export function ChangesPreview({ plan: { changes, counts }, wanted }: ChangesPre
         />
         {pager}
       </div>
+      {!isStale && <Problem error={error} />}
       {rows.length > 0 && (
         <Scroller key={page[0]?.key} label={t('keys')} isTall>
           <table class="preview">
@@ -55,7 +67,7 @@ export function ChangesPreview({ plan: { changes, counts }, wanted }: ChangesPre
             </thead>
             <tbody>
               {page.map((change) => (
-                <Row key={change.key} change={change} />
+                <Row key={change.key} change={change} difference={differences?.find(({ key }) => key === change.key)} />
               ))}
             </tbody>
           </table>
@@ -65,36 +77,64 @@ export function ChangesPreview({ plan: { changes, counts }, wanted }: ChangesPre
   );
 }
 
-function Row({
-  change: { key, value, before, lease = '', leaseBefore = '' },
-}: {
+/** Two short lines are compared side by side. */
+function needsDifference({ value, before }: Change): boolean {
+  if (value === undefined || before?.value === undefined || value === before.value) return false;
+  return [value, before.value].some((each) => each.length > MAX_CHARACTERS || each.includes('\n'));
+}
+
+interface RowProps {
   readonly change: Change;
-}): JSX.Element {
+  /** `undefined` until the worker has found it, and for a change that needs none. */
+  readonly difference: JobResult<'compareChanges'>[number] | undefined;
+}
+
+function Row({ change, difference }: RowProps): JSX.Element {
+  const { key, value, before, lease = '', leaseBefore = '' } = change;
   const sides = [
-    before && { start: before.value ?? '…', length: before.length },
+    before && { start: before.value ?? '', length: before.length },
     value === undefined ? undefined : { start: value, length: value.length },
   ].filter((each) => each !== undefined);
   const starts = sides.map(({ start }) => start);
-  const excerpts = excerptsOf(starts);
+  const hasDifference = needsDifference(change);
+  // In one long line, the excerpts show where the difference begins.
+  const hasExcerpts = !hasDifference || (difference !== undefined && !starts.some((start) => start.includes('\n')));
+  const excerpts = hasExcerpts ? excerptsOf(starts) : ['', ''];
   // The excerpt of a difference may begin after the name of its field.
   const checked = [...excerpts, ...starts.map((start) => start.slice(0, MAX_CHECKED_BYTES))];
-  const isSecret = isSecretName(key) || checked.some(containsSecret);
+  const isSecret = isSecretName(key) || difference?.isSecret === true || checked.some(containsSecret);
   return (
-    <tr>
-      <td class="id">
-        <OneLine text={keyLabel(key)} />
-        {lease !== leaseBefore && (
-          <div class="muted">
-            {t('restore.lease', { from: leaseBefore || t('restore.noLease'), to: lease || t('restore.noLease') })}
-          </div>
-        )}
-      </td>
-      {excerpts.map((text, i) => (
-        <td key={i} class="id">
-          <Concealed isSecret={isSecret && text !== ''}>{text}</Concealed>{' '}
-          <span class="muted">({t('bytes', { count: sides[i]!.length })})</span>
+    <>
+      <tr class={hasDifference ? 'continued' : undefined}>
+        <td class="id">
+          <OneLine text={keyLabel(key)} />
+          {lease !== leaseBefore && (
+            <div class="muted">
+              {t('restore.lease', { from: leaseBefore || t('restore.noLease'), to: lease || t('restore.noLease') })}
+            </div>
+          )}
         </td>
-      ))}
-    </tr>
+        {excerpts.map((text, i) => (
+          <td key={i} class="id">
+            <Concealed isSecret={isSecret && text !== ''}>{text}</Concealed>{' '}
+            <span class="muted">({t('bytes', { count: sides[i]!.length })})</span>
+            {i === 0 && before !== undefined && before.value === undefined && <div>{t('import.notCompared')}</div>}
+          </td>
+        ))}
+      </tr>
+      {hasDifference && (
+        <tr>
+          <td colSpan={3}>
+            {difference === undefined ? (
+              <Loading />
+            ) : (
+              <Concealed isSecret={isSecret}>
+                <DiffPages pages={difference.pages} />
+              </Concealed>
+            )}
+          </td>
+        </tr>
+      )}
+    </>
   );
 }

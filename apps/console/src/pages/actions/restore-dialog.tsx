@@ -56,6 +56,7 @@ export function RestoreDialog({ selection, revision, ...props }: RestoreDialogPr
       {(later > 0 || deletesLater) && (
         <Check label={t('restore.later', { count: later })} isOn={deletesLater} onChange={setDeletesLater} />
       )}
+      <LeftOut keys={plan?.tooLarge ?? []} reason="restore.tooLarge" />
       <LeftOut keys={leased} reason="undo.leased">
         <Check label={t('undo.recreateLeased')} isOn={recreatesLeased} onChange={setRecreatesLeased} />
       </LeftOut>

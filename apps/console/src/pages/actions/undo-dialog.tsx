@@ -23,9 +23,11 @@ export function UndoDialog({ subject, readWrites, ...props }: UndoDialogProps): 
   const [dropsEndedLeases, setDropsEndedLeases] = useState(false);
   // The boxes stay while a plan is made, and if it is refused.
   const [{ leased, expired }, onCompared] = useState<Pick<UndoPlan, 'leased' | 'expired'>>({ leased: [], expired: [] });
+  const [isPartial, setPartial] = useState(false);
   const planning = usePlan(
     async (options) => {
       const writes = await readWrites(options.signal);
+      setPartial(writes.some((write) => write.isPartial));
       return planUndo(transferStore, { writes, recreatesLeased, dropsEndedLeases }, { ...options, onCompared });
     },
     [recreatesLeased, dropsEndedLeases],
@@ -38,7 +40,10 @@ export function UndoDialog({ subject, readWrites, ...props }: UndoDialogProps): 
         <strong class="key-name">{subject}</strong>
       </p>
       <p>{t('undo.explained')}</p>
+      {isPartial && <p class="note">{t('undo.partial')}</p>}
       <LeftOut keys={plan?.changedSince ?? []} reason="undo.since" />
+      <LeftOut keys={plan?.kept ?? []} reason="undo.kept" />
+      <LeftOut keys={plan?.tooLarge ?? []} reason="restore.tooLarge" />
       <LeftOut keys={leased} reason="undo.leased">
         <Check label={t('undo.recreateLeased')} isOn={recreatesLeased} onChange={setRecreatesLeased} />
       </LeftOut>

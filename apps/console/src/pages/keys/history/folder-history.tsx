@@ -7,7 +7,6 @@ import { useSession } from '../../../session/session.js';
 import { Loading } from '../../../ui/loading.js';
 import { Problem, useTask } from '../../../ui/task.js';
 import { keyLabel } from '../../../values/key-label.js';
-import { subjectOf } from '../../actions/subject.js';
 import { UndoDialog } from '../../actions/undo-dialog.js';
 import { selecting } from '../links/links.js';
 import { AuthorsNote, Origin } from './origin.js';
@@ -120,7 +119,7 @@ export function FolderHistory({ prefix, hasOnlyDeletes, canWrite }: FolderHistor
       <AuthorsNote authors={authors} />
       {undone !== undefined && (
         <UndoDialog
-          subject={`${subjectOf([{ folder: prefix }])} · ${t('revision', { revision: undone })}`}
+          subject={t('revision', { revision: undone })}
           readWrites={(signal) => readWrites(transferStore, undone, { folder: prefix, signal })}
           onClose={() => setUndone(undefined)}
         />
