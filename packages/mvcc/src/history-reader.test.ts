@@ -1,7 +1,8 @@
 import { ManualClock } from '@kontiki/std/testing';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { HistoryReader } from './history-reader.js';
 import { withDefaults } from './metrics.js';
+import { single } from './range.js';
 import { restore } from './restore.js';
 import { MvccStore } from './store.js';
 import { createStoreState } from './store-state.js';
@@ -19,6 +20,25 @@ describe('HistoryReader', () => {
       for await (const [change] of new HistoryReader(() => content).scan(2, 2)) buffers.add(change!.encoded.buffer);
     }
     expect(buffers.size).toBe(1);
+  });
+
+  it('a watcher of one key reads little but the changes of that key, in all its lives', async () => {
+    const clock = new ManualClock();
+    const store = await MvccStore.open({ backend: await openMemoryBackend({ clock }), clock });
+    const revisions: number[] = [];
+    for (const isPut of [true, true, false, true, false]) {
+      revisions.push((isPut ? store.put('a', new Uint8Array(1)) : store.deleteRange(single('a'))).revision);
+      for (let i = 0; i < 15_000; i++) store.put('b', new Uint8Array(1));
+    }
+    const scan = vi.spyOn(HistoryReader.prototype, 'scan');
+    const seen: number[] = [];
+    for await (const batch of store.watch({ range: single('a'), startRevision: 1 })) {
+      if (batch.kind === 'events') seen.push(...batch.events.map(({ kv }) => kv.modRevision));
+      if (seen.length >= revisions.length) break;
+    }
+    expect(seen).toEqual(revisions);
+    expect(scan.mock.calls.map(([from]) => from)).toEqual([1, ...revisions.slice(1)]);
+    scan.mockRestore();
   });
 
   it('reads chunks of complete revisions of any size', async () => {

@@ -52,6 +52,10 @@ export class HistoryReader implements WatchHistory {
     return found && (versions.history.readOnce?.(found.ordinal) ?? versions.load(found.ordinal));
   }
 
+  nextChange(key: Key, revision: number): number {
+    return this.#state().versions.index.nextMain(key, revision);
+  }
+
   read(planned: PlannedEvents): Event[] {
     const cursor = new EventCursor(this.#state().versions, planned);
     const events: Event[] = [];

@@ -165,6 +165,20 @@ export class KeyIndex {
     return tree.find(key) ? tree.leaf.rows[tree.at * ROW + MAIN]! : 0;
   }
 
+  /** @returns the main revision of the key's first put or deletion from `revision` on; Infinity if there is none */
+  nextMain(key: Key, revision: number): number {
+    let [low, high] = [revision, this.lastMain(key)];
+    if (high < low) return Number.POSITIVE_INFINITY;
+    const { leaf, at } = this.#tree;
+    while (low < high) {
+      const middle = Math.floor((low + high) / 2);
+      findVersion(leaf, at, middle);
+      if (foundCode !== -1 && foundMain >= low) high = foundMain;
+      else low = middle + 1;
+    }
+    return high;
+  }
+
   /** @returns the version of the key as of main revision `revision`; undefined if it did not exist */
   at(key: Key, revision: number): Version | undefined {
     return this.#exists(key, revision) ? { main: foundMain, ordinal: ordinalOf(foundCode) } : undefined;

@@ -53,6 +53,7 @@ export class CatchUp {
   requestEvents(watcher: UnsyncedWatcher): void {
     assert(watcher.isEmpty, 'only a watcher without buffered events reads history');
     if (watcher.wantsMore) return;
+    this.#skipToNextChange(watcher);
     if (watcher.inRound) {
       watcher.wantsMore = true;
       this.#distributor.waiting++;
@@ -65,6 +66,21 @@ export class CatchUp {
       this.#enqueue(watcher);
       this.#running ??= this.#run();
     }
+  }
+
+  /**
+   * Lets the watcher of a single key skip the revisions that have not changed it. A short gap is scanned, so that
+   * watchers at about the same revision still share a scan.
+   */
+  #skipToNextChange(watcher: UnsyncedWatcher): void {
+    const history = this.#history;
+    const { start, end } = watcher.range;
+    const from = Math.max(watcher.nextRevision, watcher.inRound ? this.#distributor.position : 0);
+    if (end !== `${start}\0` || from < history.compactedRevision || from > history.revision) return;
+    const next = history.nextChange?.(start, from) ?? from;
+    if (next - from < this.#options.joinWithinRevisions) return;
+    this.#distributor.remove(watcher);
+    watcher.nextRevision = Math.min(next, history.revision + 1);
   }
 
   /** For a watcher that ends. */

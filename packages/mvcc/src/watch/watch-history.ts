@@ -18,6 +18,8 @@ export interface WatchHistory {
   scan(fromRevision: number, toRevision: number): AsyncIterable<readonly StoredChange[]>;
   /** Stored bytes of the key as of `revision`; undefined if it did not exist or is compacted. */
   at(key: Key, revision: number): Uint8Array | undefined;
+  /** The first revision from `revision` on that changes the key, or Infinity. `revision` is not compacted. Default: unknown. */
+  nextChange?(key: Key, revision: number): number;
   /** Reads all events of a plan. Needed only with the option `plannedDeletes` or `plannedBytes`. */
   read?(planned: PlannedEvents): Event[];
 }

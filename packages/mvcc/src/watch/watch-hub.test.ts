@@ -280,6 +280,12 @@ describe('a watcher with a start revision in the past', () => {
 });
 
 describe('scans', () => {
+  // Without the index, watchers of single keys scan like any other.
+  beforeEach(() => {
+    const skipping = vi.spyOn(ScriptedHistory.prototype, 'nextChange').mockImplementation((_, revision) => revision);
+    return () => skipping.mockRestore();
+  });
+
   beforeEach(() => {
     open({ recentMaxEvents: 1, joinWithinRevisions: 100 });
     for (let i = 0; i < 1000; i++) write(put('a'));

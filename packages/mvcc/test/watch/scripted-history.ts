@@ -67,6 +67,11 @@ export class ScriptedHistory implements WatchHistory {
   #gates: Deferred<void>[] = [];
   #isOpen = false;
 
+  nextChange(key: Key, revision: number): number {
+    const next = this.#kept.find((change) => change.key === key && change.revision.main >= revision);
+    return next?.revision.main ?? Number.POSITIVE_INFINITY;
+  }
+
   /** Makes a transaction. Deletes of missing keys are ignored. @returns its changes; if there are none, there is no new revision */
   write(asked: readonly Ask[]): readonly StoredChange[] {
     const main = this.revision + 1;
