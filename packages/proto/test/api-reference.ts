@@ -55,6 +55,7 @@ const PURPOSES: Readonly<Record<string, string>> = {
   'Cluster/MemberList': 'Lists the members',
   'Rebuilds/Start': "Replaces a member's data with a fresh copy from the cluster (Kontiki only)",
   'Rebuilds/List': 'Lists the rebuilds in progress (Kontiki only)',
+  'Clients/Authors': 'Finds the calls that made some revisions in the audit logs of all members (Kontiki only)',
   'Clients/List':
     "Lists a member's clients with their watches and leases, or those of one key, in pages (Kontiki only)",
   'Quotas/Set': 'Creates or replaces the quota of a prefix (Kontiki only)',

@@ -129,7 +129,7 @@ const usage: Rules<typeof kontiki.UsageDefinition> = {
 /** The list has only the prefixes that the caller may read. */
 const quotas: Rules<typeof kontiki.QuotasDefinition> = { set: 'root', delete: 'root', list: 'known' };
 
-const clients: Rules<typeof kontiki.ClientsDefinition> = { list: 'root' };
+const clients: Rules<typeof kontiki.ClientsDefinition> = { list: 'root', authors: 'root' };
 
 const RULES: ReadonlyMap<string, Readonly<Record<string, AccessRule>>> = new Map(
   (

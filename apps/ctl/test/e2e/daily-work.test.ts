@@ -492,7 +492,7 @@ describe('with authentication', () => {
     for (const line of ['put a/own v', 'del a/own']) await ctl(`--user ann:b ${line}`);
     expect(await ctl('--user ann:b history a/own', TERMINAL)).toMatchObject({
       stdout: expect.stringMatching(/~.*DELETE/),
-      stderr: expect.stringMatching(/role root.*--no-login.*console/),
+      stderr: expect.stringMatching(/role root/),
     });
     expect((await ctl('--user root:a history a/own', TERMINAL)).stderr).toContain('--audit-log');
     expect(await ctl('--user ann:b history --prefix shop/')).toMatchObject({ code: 1, stdout: '' });

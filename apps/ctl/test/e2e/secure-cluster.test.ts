@@ -241,6 +241,7 @@ it("doctor's remedy for a shared setting works through settings.yml", async () =
     return findings.find(({ rule }) => rule === 'audit-log-growth')?.remedy[0]?.text;
   };
   await configure('audit-log: MEMBER.audit.log');
+  expect((await asAdmin(`history config --limit 1 ${PATIENCE}`)).stdout).toMatch(/"kept" {2}by \w+/);
   const text = await advice();
   const [, setting] = /"(.*?)".*settings.yml instead, .*`kontikictl cluster configure`/.exec(text ?? '') ?? [];
   await configure(setting ?? expect.unreachable(text));

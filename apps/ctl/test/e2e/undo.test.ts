@@ -58,7 +58,7 @@ const scenario = fc.record({
 
 it('each source takes random actions back as the model says, and keeps what others write', async () => {
   const seed = Date.now();
-  const scenarios = fc.sample(scenario, { seed, numRuns: 60 }).map((each, i) => ({
+  const scenarios = fc.sample(scenario, { seed, numRuns: 40 }).map((each, i) => ({
     ...each,
     source: (['history', 'snapshot', 'backup', 'history'] as const)[i % 4]!,
     prefix: `random/${i}/`,

@@ -20,6 +20,7 @@ const READ_METHODS: ReadonlySet<string> = new Set([
   'Usage/Measure',
   'Quotas/List',
   'Clients/List',
+  'Clients/Authors',
   'Maintenance/Status',
   'Maintenance/Hash',
   'Maintenance/HashKV',

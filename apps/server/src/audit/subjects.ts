@@ -97,7 +97,7 @@ const quotas: Subjects<typeof kontiki.QuotasDefinition> = {
   list: nothing,
 };
 
-const clients: Subjects<typeof kontiki.ClientsDefinition> = { list: nothing };
+const clients: Subjects<typeof kontiki.ClientsDefinition> = { list: nothing, authors: nothing };
 
 const maintenance: Subjects<typeof rpc.MaintenanceDefinition> = {
   alarm: ({ action, alarm, memberID }) => ({

@@ -28,6 +28,7 @@ import { refuseOutOfService } from '../rpc/interceptors/out-of-service.js';
 import { requireLeader } from '../rpc/interceptors/require-leader.js';
 import { createRpcServer, type RpcServer } from '../rpc/server.js';
 import { ClientTable } from '../rpc/services/clients/client-table.js';
+import type { SearchAudit } from '../rpc/services/clients/find-authors.js';
 import { createServices, RPC_OVERHEAD_BYTES } from '../rpc/services/services.js';
 import { RecentRevisions } from '../rpc/services/usage/recent-revisions.js';
 import { isMemberBlocked } from './blocked-member.js';
@@ -40,6 +41,8 @@ export interface Rpc {
   readonly scheduler: RangeScheduler;
   readonly clients: ClientTable;
   readonly logs: Omit<CallLogs, 'search'>;
+  /** Is replaced before clients are served, when the other members can be asked. */
+  readonly auditSearch: { search: SearchAudit };
   /** `undefined` if auditing is disabled. */
   readonly auditLog: Pick<AuditLog, 'run' | 'lastExpiredLine' | 'diskUsage'> | undefined;
 }
@@ -72,7 +75,9 @@ export function openRpc(
     onStopped(async () => timer.cancel());
   });
   const clients = new ClientTable(member, clock);
+  const auditSearch: Rpc['auditSearch'] = { search: async () => '{}' };
   const services = createServices(member, options, {
+    searchAudit: (query) => auditSearch.search(query),
     clients,
     listClientsAt,
     hasInvalidCertificateFiles,
@@ -154,6 +159,7 @@ export function openRpc(
     server,
     scheduler,
     clients,
+    auditSearch,
     auditLog: audit,
     logs: { authorizer, recent: audit && (() => audit.recent), slowest: () => slowest.recent },
   };

@@ -166,6 +166,7 @@ export async function openConsole(
     members: () => member.membership.list(),
     createTicket: () => randomUUID(),
   });
+  serving.rpc.auditSearch.search = (query) => audit.search(query);
   for (const [path, handler] of routesForOwnCluster(member, audit.routes)) peerRoutes.set(path, handler);
   if (options.listening.console === 'off') return new Map([['/console/', () => textResponse(404, CONSOLE_OFF)]]);
   if (!hasConsole) return new Map();

@@ -138,7 +138,10 @@ const quotas: Samples<typeof kontiki.QuotasDefinition> = {
   list: one({}, 'to be known'),
 };
 
-const clients: Samples<typeof kontiki.ClientsDefinition> = { list: one({}, 'to manage') };
+const clients: Samples<typeof kontiki.ClientsDefinition> = {
+  list: one({}, 'to manage'),
+  authors: one({}, 'to manage'),
+};
 
 const maintenance: Samples<typeof rpc.MaintenanceDefinition> = {
   alarm: [

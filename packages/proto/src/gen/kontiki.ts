@@ -163,6 +163,31 @@ export interface ListQuotasResponse {
   notEnforcedBy: string[];
 }
 
+export interface AuthorsRequest {
+  /** At most 200. */
+  revisions: bigint[];
+}
+
+/** The call that has made a revision. */
+export interface Author {
+  revision: number;
+  /** Empty without authentication. */
+  user: string;
+  address: string;
+  /** Milliseconds since 1970. */
+  timeMs: number;
+}
+
+export interface AuthorsResponse {
+  header:
+    | ResponseHeader
+    | undefined;
+  /** Of the revisions for which exactly one call is known. */
+  authors: Author[];
+  /** A member keeps no audit log. */
+  lacksLog: boolean;
+}
+
 export interface ListClientsRequest {
   /**
    * Only the clients that watch this key or renew its lease. The name of a lock or election stands for the key of its
@@ -1359,6 +1384,215 @@ export const ListQuotasResponse: MessageFns<ListQuotasResponse> = {
   },
 };
 
+function createBaseAuthorsRequest(): AuthorsRequest {
+  return { revisions: [] };
+}
+
+export const AuthorsRequest: MessageFns<AuthorsRequest> = {
+  encode(message: AuthorsRequest, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.revisions.length !== 0) {
+      writer.uint32(10).fork();
+      for (const v of message.revisions) {
+        writer.int64(v);
+      }
+      writer.join();
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): AuthorsRequest {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const outer = reader.enter(length);
+    const message = createBaseAuthorsRequest();
+    while (reader.pos < reader.end) {
+      const tag = reader.tag();
+      switch (tag >>> 3) {
+        case 1: {
+          if (tag === 8) {
+            message.revisions.push(reader.int64() as bigint);
+
+            continue;
+          }
+
+          if (tag === 10) {
+            const field = reader.enter(reader.length());
+            while (reader.pos < reader.end) {
+              message.revisions.push(reader.int64() as bigint);
+            }
+            reader.leave(field);
+
+            continue;
+          }
+
+          break;
+        }
+      }
+      reader.skip(tag);
+    }
+    reader.leave(outer);
+    return message;
+  },
+
+  create(base?: DeepPartial<AuthorsRequest>): AuthorsRequest {
+    return AuthorsRequest.fromPartial(base ?? {});
+  },
+  fromPartial(object: DeepPartial<AuthorsRequest>): AuthorsRequest {
+    const message = createBaseAuthorsRequest();
+    message.revisions = object.revisions?.map((e) => e) || [];
+    return message;
+  },
+};
+
+function createBaseAuthor(): Author {
+  return { revision: 0, user: "", address: "", timeMs: 0 };
+}
+
+export const Author: MessageFns<Author> = {
+  encode(message: Author, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.revision !== 0) {
+      writer.uint32(8).int64Number(message.revision);
+    }
+    if (message.user !== "") {
+      writer.uint32(18).string(message.user);
+    }
+    if (message.address !== "") {
+      writer.uint32(26).string(message.address);
+    }
+    if (message.timeMs !== 0) {
+      writer.uint32(32).int64Number(message.timeMs);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): Author {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const outer = reader.enter(length);
+    const message = createBaseAuthor();
+    while (reader.pos < reader.end) {
+      const tag = reader.tag();
+      switch (tag >>> 3) {
+        case 1: {
+          if (tag !== 8) {
+            break;
+          }
+
+          message.revision = reader.int64Number();
+          continue;
+        }
+        case 2: {
+          if (tag !== 18) {
+            break;
+          }
+
+          message.user = reader.string();
+          continue;
+        }
+        case 3: {
+          if (tag !== 26) {
+            break;
+          }
+
+          message.address = reader.string();
+          continue;
+        }
+        case 4: {
+          if (tag !== 32) {
+            break;
+          }
+
+          message.timeMs = reader.int64Number();
+          continue;
+        }
+      }
+      reader.skip(tag);
+    }
+    reader.leave(outer);
+    return message;
+  },
+
+  create(base?: DeepPartial<Author>): Author {
+    return Author.fromPartial(base ?? {});
+  },
+  fromPartial(object: DeepPartial<Author>): Author {
+    const message = createBaseAuthor();
+    message.revision = object.revision ?? 0;
+    message.user = object.user ?? "";
+    message.address = object.address ?? "";
+    message.timeMs = object.timeMs ?? 0;
+    return message;
+  },
+};
+
+function createBaseAuthorsResponse(): AuthorsResponse {
+  return { header: undefined, authors: [], lacksLog: false };
+}
+
+export const AuthorsResponse: MessageFns<AuthorsResponse> = {
+  encode(message: AuthorsResponse, writer: BinaryWriter = new BinaryWriter()): BinaryWriter {
+    if (message.header !== undefined) {
+      ResponseHeader.encode(message.header, writer.uint32(10).fork()).join();
+    }
+    for (const v of message.authors) {
+      Author.encode(v!, writer.uint32(18).fork()).join();
+    }
+    if (message.lacksLog !== false) {
+      writer.uint32(24).bool(message.lacksLog);
+    }
+    return writer;
+  },
+
+  decode(input: BinaryReader | Uint8Array, length?: number): AuthorsResponse {
+    const reader = input instanceof BinaryReader ? input : new BinaryReader(input);
+    const outer = reader.enter(length);
+    const message = createBaseAuthorsResponse();
+    while (reader.pos < reader.end) {
+      const tag = reader.tag();
+      switch (tag >>> 3) {
+        case 1: {
+          if (tag !== 10) {
+            break;
+          }
+
+          message.header = ResponseHeader.decode(reader, reader.length());
+          continue;
+        }
+        case 2: {
+          if (tag !== 18) {
+            break;
+          }
+
+          message.authors.push(Author.decode(reader, reader.length()));
+          continue;
+        }
+        case 3: {
+          if (tag !== 24) {
+            break;
+          }
+
+          message.lacksLog = reader.bool();
+          continue;
+        }
+      }
+      reader.skip(tag);
+    }
+    reader.leave(outer);
+    return message;
+  },
+
+  create(base?: DeepPartial<AuthorsResponse>): AuthorsResponse {
+    return AuthorsResponse.fromPartial(base ?? {});
+  },
+  fromPartial(object: DeepPartial<AuthorsResponse>): AuthorsResponse {
+    const message = createBaseAuthorsResponse();
+    message.header = (object.header !== undefined && object.header !== null)
+      ? ResponseHeader.fromPartial(object.header)
+      : undefined;
+    message.authors = object.authors?.map((e) => Author.fromPartial(e)) || [];
+    message.lacksLog = object.lacksLog ?? false;
+    return message;
+  },
+};
+
 function createBaseListClientsRequest(): ListClientsRequest {
   return { key: EMPTY, limit: 0, memberID: 0n };
 }
@@ -2140,6 +2374,16 @@ export const ClientsDefinition = {
       responseType: ListClientsResponse as typeof ListClientsResponse,
       responseStream: true,
       path: "/kontikipb.Clients/List",
+      options: {},
+    },
+    /** Who has written some revisions, according to the audit logs of all members. Requires the role root. */
+    authors: {
+      name: "Authors",
+      requestType: AuthorsRequest as typeof AuthorsRequest,
+      requestStream: false,
+      responseType: AuthorsResponse as typeof AuthorsResponse,
+      responseStream: false,
+      path: "/kontikipb.Clients/Authors",
       options: {},
     },
   },

@@ -100,6 +100,9 @@ export const MESSAGES: Readonly<Record<string, string>> = {
   'etcdserverpb.WatchRequest': '1 create_request etcdserverpb.WatchCreateRequest request_union,2 cancel_request etcdserverpb.WatchCancelRequest request_union,3 progress_request etcdserverpb.WatchProgressRequest request_union',
   'etcdserverpb.WatchResponse': '1 header etcdserverpb.ResponseHeader,2 watch_id int64,3 created bool,4 canceled bool,5 compact_revision int64,6 cancel_reason string,7 fragment bool,11 events mvccpb.Event*',
   'kontikipb.Amount': '1 count int64,2 bytes int64,3 estimated bool',
+  'kontikipb.Author': '1 revision int64,2 user string,3 address string,4 timeMs int64',
+  'kontikipb.AuthorsRequest': '1 revisions int64*',
+  'kontikipb.AuthorsResponse': '1 header etcdserverpb.ResponseHeader,2 authors kontikipb.Author*,3 lacksLog bool',
   'kontikipb.Client': '1 ID int64,2 address string,3 user string,4 userAgent string,5 sinceMs int64,6 proxy bool,7 closed bool,8 watches kontikipb.ClientWatch*,9 renewals kontikipb.ClientRenewal*,10 watchCount int64,11 pendingCount int64,12 leaseCount int64,13 recent kontikipb.ClientTraffic',
   'kontikipb.ClientRenewal': '1 lease int64,2 user string,3 agoMs int64',
   'kontikipb.ClientTraffic': '1 requests int64,2 receivedBytes int64,3 sentBytes int64,4 windowMs int64',
@@ -213,6 +216,7 @@ export const METHODS: Readonly<Record<string, readonly [request: string, respons
   '/kontikipb.Quotas/Delete': ['kontikipb.DeleteQuotaRequest', 'kontikipb.DeleteQuotaResponse'],
   '/kontikipb.Quotas/List': ['kontikipb.ListQuotasRequest', 'kontikipb.ListQuotasResponse'],
   '/kontikipb.Clients/List': ['kontikipb.ListClientsRequest', 'kontikipb.ListClientsResponse'],
+  '/kontikipb.Clients/Authors': ['kontikipb.AuthorsRequest', 'kontikipb.AuthorsResponse'],
   '/v3lockpb.Lock/Lock': ['v3lockpb.LockRequest', 'v3lockpb.LockResponse'],
   '/v3lockpb.Lock/Unlock': ['v3lockpb.UnlockRequest', 'v3lockpb.UnlockResponse'],
 };

@@ -45,6 +45,7 @@ const PATHS: Readonly<Record<string, readonly string[]>> = {
   '/kontikipb.Rebuilds/List': ['/v3/cluster/rebuild/list'],
   '/kontikipb.Usage/Measure': ['/v3/kv/usage'],
   '/kontikipb.Clients/List': ['/v3/clients/list'],
+  '/kontikipb.Clients/Authors': ['/v3/clients/authors'],
   '/kontikipb.Quotas/Set': ['/v3/quota/set'],
   '/kontikipb.Quotas/Delete': ['/v3/quota/delete'],
   '/kontikipb.Quotas/List': ['/v3/quota/list'],

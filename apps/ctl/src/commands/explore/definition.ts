@@ -31,9 +31,8 @@ const HISTORY_DESCRIPTION = `
 Prints a line for each change since the last compaction: its revision, time, type and key, the start of the value, and
 the author. To take a change back, give its revision to "kv undo".
 
-A time with ~ is an estimate. Times need a member whose web console is on. Authors also need --audit-log on the members,
-and with authentication a password login with the role root. A certificate that logs in, such as that of "cluster init",
-gets no authors, even with --user: use one from "cert issue NAME --no-login" with --user root, or the web console.
+A time with ~ is an estimate, which needs a member whose web console is on. Authors and exact times need --audit-log on
+the members, and with authentication the role root, which the admin certificate of a cluster folder has.
 On a terminal, standard error says why authors are missing.
 `;
 const DOCTOR_DESCRIPTION = `

@@ -11,9 +11,9 @@ import { exitWith, withSession } from '../with-session.js';
 const PAGE_REVISIONS = 200;
 const PAGE_CHANGES = 10_000;
 const MISSING = {
-  console: 'No times or authors: the web console of no endpoint has answered. Start a member with --console=on.',
-  permission:
-    'No authors: the audit log could not be read. It needs the role root and a password, not a certificate login. Use --user root, with a certificate from "cert issue NAME --no-login" if one is required, or the web console.',
+  unsupported: 'No authors: etcd, and Kontiki 0.6.0 or earlier, do not tell them.',
+  permission: 'No authors: only users with the role root may read the audit log.',
+  failed: 'Authors are missing: the search of the audit logs has failed. Try again with a longer --command-timeout.',
   'audit-log': 'Authors are missing: a member keeps no audit log. To record future ones, start all with --audit-log.',
 } as const;
 
@@ -29,7 +29,7 @@ export const history: Run = async (invocation) => {
     const changes = readChanges(session, target, { ...limited, hasOnlyDeletes });
     const read = (): ReturnType<typeof changes.next> => changes.next().catch(exitForRead);
     let next = await read();
-    const origins = await openOrigins(session, limited.timeoutMs);
+    const origins = openOrigins(session, limited.timeoutMs);
     let count = 0;
     let last: KeyChange | undefined;
     while (!next.done && count < limit) {

@@ -16,6 +16,7 @@ import type { Service } from '../service.js';
 import { authService } from './auth.js';
 import type { ClientTable } from './clients/client-table.js';
 import { clientsService } from './clients/clients.js';
+import type { SearchAudit } from './clients/find-authors.js';
 import type { ListClientsAt } from './clients/relay.js';
 import { WatcherOwners } from './clients/watcher-owners.js';
 import { clusterService } from './cluster.js';
@@ -45,6 +46,7 @@ export interface ServiceDependencies {
   readonly scheduler: RangeScheduler;
   readonly clients: ClientTable;
   readonly listClientsAt: ListClientsAt | undefined;
+  readonly searchAudit: SearchAudit;
   readonly plans: PlanSender;
   readonly pacing?: EventPacing;
   readonly recentRevisions: RecentRevisions;
@@ -116,7 +118,14 @@ export function createServices(
     rebuildsService(member),
     usageService(member, { scheduler, recentRevisions }),
     quotasService(member, table),
-    clientsService(member, { clients, watchers, scheduler, clock, listAt: dependencies.listClientsAt }),
+    clientsService(member, {
+      clients,
+      watchers,
+      scheduler,
+      clock,
+      listAt: dependencies.listClientsAt,
+      searchAudit: dependencies.searchAudit,
+    }),
     maintenanceService(member, {
       clock,
       logger,

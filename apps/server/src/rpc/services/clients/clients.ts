@@ -10,6 +10,7 @@ import { type Service, type StreamCall, service } from '../../service.js';
 import { fromMember } from '../cluster.js';
 import { ClientPages } from './client-pages.js';
 import type { ClientTable } from './client-table.js';
+import { findAuthors, type SearchAudit } from './find-authors.js';
 import { findKey } from './find-key.js';
 import { type ListClientsAt, type ListStream, relayList } from './relay.js';
 import type { WatcherOwners } from './watcher-owners.js';
@@ -22,6 +23,7 @@ export interface ClientsDependencies {
   readonly watchers: WatcherOwners;
   readonly scheduler: Pick<RangeScheduler, 'run'>;
   readonly listAt: ListClientsAt | undefined;
+  readonly searchAudit: SearchAudit;
   readonly clock: Pick<Clock, 'monotonic'>;
 }
 
@@ -30,6 +32,13 @@ type Member = Parts<'consensus' | 'store' | 'leases' | 'renewers' | 'membership'
 /** It reads what this member has, so it works without a leader. */
 export function clientsService(member: Member, dependencies: ClientsDependencies): Service {
   return service(kontiki.ClientsDefinition, {
+    async authors({ revisions }, call) {
+      const ids = member.membership.list().map(({ id }) => id);
+      const found = await findAuthors(dependencies.searchAudit, ids, revisions);
+      // Permissions may have changed during the search.
+      call.reauthorize();
+      return { header: header(member.consensus), ...found };
+    },
     list: (stream) =>
       stream.receive((request) => {
         if (request.limit < 0)
