@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -194,6 +195,18 @@ it('after a compaction, the advice brings deleted keys back from a snapshot', as
     ['kv undo lost/a', 'revision of one change'],
   ] as const)
     expect((await ctl(line)).stderr).toContain(message);
+});
+
+it('history advises no revision if a compaction overtakes its list', async () => {
+  let last = 0;
+  for (let i = 0; i < 700; i += 50)
+    last = Math.max(...(await Promise.all(Array.from({ length: 50 }, () => write(put('busy', 'v'))))));
+  const compact = `fetch('${server.clientUrl}/v3/kv/compaction', { method: 'POST', body: '{"revision":${last}}' })`;
+  let pages = 0;
+  const { stdout } = await runInProcess(['--endpoints', server.endpoint, 'history', 'busy', '--limit=0'], {
+    onStdout: () => pages++ === 0 && execFileSync(process.execPath, ['-e', compact]),
+  });
+  expect(stdout.trim().split('\n').at(-1)).toContain(`begins at revision ${last}`);
 });
 
 it('a limited user names a prefix, and deletes no key whose other half is out of sight', async () => {
