@@ -39,7 +39,7 @@ export async function run(client: Client, print: (line: string) => void): Promis
   await using _bob = await Greeter.start(client, 'bob');
   await using greeters = await discover(client, 'greeters');
   const callAll = async (): Promise<void> => {
-    const answers = [...greeters.values()].map(async ({ value }) => (await fetch(`http://${value.address}`)).text());
+    const answers = greeters.values().map(async ({ value }) => (await fetch(`http://${value.address}`)).text());
     print((await Promise.all(answers)).sort().join(' and '));
   };
   await callAll();

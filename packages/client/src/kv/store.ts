@@ -38,6 +38,8 @@ import { openWatch } from './open-watch.js';
 import { writeWithTtl } from './ttl-lease.js';
 
 const NO_OPTIONS = {};
+const NO_CONDITION =
+  'options must be { ifModRevision: kv.modRevision }, not undefined. To write without a condition, use put';
 const WRITE = { isRepeatable: false, hasRevision: true, isLinearizable: true };
 const PUT: Method = { path: '/etcdserverpb.KV/Put', ...WRITE };
 const DELETE: Method = { path: '/etcdserverpb.KV/DeleteRange', ...WRITE };
@@ -183,6 +185,7 @@ export class Store<V, In = V, K extends Key = string> {
    * @throws EtcdError `FAILED_PRECONDITION` if the key has a lease, and neither `lease` nor `ttl` is given
    */
   async update(key: Key, value: In, options: UpdateOptions): Promise<UpdateResult<V, K>> {
+    if (options === undefined) throw new EtcdError('INVALID_ARGUMENT', NO_CONDITION);
     checkOptions(options, UPDATE);
     const { ifModRevision, lease, signal, timeout } = options;
     if (hasTtl(options)) return this.#updateWithTtl(key, value, options);
@@ -245,7 +248,7 @@ export class Store<V, In = V, K extends Key = string> {
     options: WatchOptions<A, C> = NO_OPTIONS,
   ): Watch<KeyEvent<ValueAs<A, V>, K> | (C extends 'resync' ? ResetEvent<ValueAs<A, V>, K> : never)> {
     checkOptions(options, WATCH_OPTIONS);
-    return openWatch(this, this.format.scope.span(target), options);
+    return openWatch(this, this.format.scope.unambiguousSpan(target), options);
   }
 
   /** Reads a range and keeps a copy in memory up to date with a watch. */

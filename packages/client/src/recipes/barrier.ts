@@ -3,6 +3,7 @@ import { REQUEST_OPTIONS, type RequestOptions } from '../calls/call-executor.js'
 import { EtcdError } from '../errors.js';
 import type { Namespace } from '../kv/namespace.js';
 import { idOf, LEASE, type LeaseRef } from '../values/ids.js';
+import { toBytes } from '../values/key.js';
 import { waitUntilComplete } from './barrier-arrivals.js';
 import { Candidates } from './candidates.js';
 import { HeldKey } from './held-key.js';
@@ -37,7 +38,7 @@ export class Barrier {
 
   /** Deletes the key. Idempotent. */
   async release(options?: RequestOptions): Promise<void> {
-    await this.#space.delete(this.name, options);
+    await this.#space.delete(toBytes(this.name), options);
   }
 
   /** Resolves when the key does not exist. @throws EtcdError `DEADLINE_EXCEEDED` after `wait` */

@@ -25,10 +25,10 @@ export class Candidates {
   readonly #name: string;
   readonly #kinds: readonly string[];
 
-  /** @param kinds  if given, the keys are `<name>/<kind>/<lease id>` */
-  constructor(space: Namespace, name: string, kinds?: readonly string[]) {
+  /** @param kinds  if given, the keys are `<name>/<kind><lease id>` */
+  constructor(space: Namespace, name: string, kinds: readonly string[] = ['']) {
     this.#name = name;
-    this.#kinds = kinds?.map((kind) => `${kind}/`) ?? [''];
+    this.#kinds = kinds;
     const below = space.namespace(`${name}/`, { keys: 'bytes' });
     this.store = below.store<string | EtcdError, never>({ value: text, onInvalid: (_, error) => error });
   }
@@ -72,6 +72,9 @@ export class Candidates {
     }
   }
 }
+
+/** The kinds of keys of locks and semaphores, readers and writers. Those of one name exclude each other. */
+export const ALL_LOCKS: readonly string[] = ['', 'read/', 'write/'];
 
 /** The end of a candidate's key; see {@link candidateKey}. */
 const LEASE_ID = /^-?[1-9a-f][\da-f]{0,15}(?:-\d+)?$/;

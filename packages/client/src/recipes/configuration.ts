@@ -9,6 +9,7 @@ import type { StandardSchema } from '../typed/standard-schema.js';
 import type { Duration } from '../values/duration.js';
 import type { KeyValue } from '../values/key-value.js';
 import type { RangeCache } from '../watch/range-cache.js';
+import { findMisplacedSettings } from './misplaced-settings.js';
 import { checkNamed } from './named.js';
 import { type CompletedDefault, completeDefault } from './setting-defaults.js';
 import { checkSettings } from './setting-definitions.js';
@@ -105,7 +106,7 @@ export class Configuration<S extends Settings> implements AsyncClosable {
     this.#defaults = new Map(Object.entries(settings).map(([name, setting]) => [name, completeDefault(setting)]));
     for (const { key } of cache.values()) this.#noteMisspelling(KEY_DECODER.decode(key));
     // What it throws for one of the first values rejects `configuration`.
-    this.#apply([...cache.values()], options.onInvalid ?? ((error) => this.#refuseStart(error)));
+    this.#apply(cache.values(), options.onInvalid ?? ((error) => this.#refuseStart(error)));
     for (const name of this.#defaults.keys()) this.#checkDefault(name);
     const { onInvalid = (error: EtcdError): void => this.#warnOfInvalid(error) } = options;
     cache.onRevision((changes) => this.#apply(changes, (error) => callListener(onInvalid, error)));
@@ -312,6 +313,11 @@ export async function configuration<S extends Settings>(
   const { signal, timeout } = options;
   const cache = await openReplica(keys, { prefix: '' }, { as: 'bytes', signal, timeout }, { stateOnly: true });
   try {
+    const misplaced = await findMisplacedSettings(client, name, Object.keys(settings), cache, { signal, timeout });
+    if (misplaced !== undefined) {
+      if (options.onInvalid === undefined) throw misplaced;
+      options.onInvalid(misplaced);
+    }
     return new Configuration(space, `${name}/`, settings, cache, options);
   } catch (error) {
     await cache.close();

@@ -1,4 +1,5 @@
 import type { AsyncClosable } from '@kontiki/std';
+import { EtcdError } from '../errors.js';
 import type { Condition } from '../txn/condition.js';
 import type { QueuedKey } from './queued-key.js';
 
@@ -37,6 +38,12 @@ export class HeldKey implements AsyncClosable {
   /** Aborts with `LEASE_LOST` when it is lost, or with `CLOSED` when it is released. */
   get signal(): AbortSignal {
     return this.queuedKey.signal;
+  }
+
+  /** Code that takes this object for its signal would never see it abort. @internal */
+  get aborted(): never {
+    const remedy = 'use its .signal, as in withLock(client, name, ({ signal }) => …)';
+    throw new EtcdError('INVALID_ARGUMENT', `a lock or leadership is no AbortSignal: ${remedy}`);
   }
 
   /** Whether it is held, as far as this process knows: false once `signal` has aborted. Writes need `guard`. */

@@ -19,7 +19,7 @@ describe('a lock', () => {
     await using session = await openSession(client);
     await using held = await lock(client, 'jobs/nightly', { session });
     const kv = await client.get(`jobs/nightly/${session.lease.id.toString(16)}`);
-    expect(kv).toMatchObject({ value: '', lease: session.lease.id, createRevision: held.fencingToken });
+    expect(kv).toMatchObject({ lease: session.lease.id, createRevision: held.fencingToken });
   });
 
   it('is acquired in the order of the requests', async () => {

@@ -62,7 +62,9 @@ export class Queue<V = string, In = V> {
     checkOptions(options, PUT_OPTIONS);
     const { priority = 0, signal, timeout } = options;
     const key = `${this.name}/items/${`${priority}`.padStart(5, '0')}/${this.#unique()}`;
-    await this.#space.store({ value: this.#codec }).put(key, value, { signal, timeout });
+    const { format } = this.#space.store({ value: this.#codec });
+    const encoded = format.encode(key, value, 'queue(client, name, json()) takes other values');
+    await this.#space.put(key, encoded, { signal, timeout });
   }
 
   /**

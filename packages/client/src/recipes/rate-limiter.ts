@@ -3,6 +3,7 @@ import { LinkedAbortController } from '../async/linked-abort-controller.js';
 import { backOff } from '../calls/outage.js';
 import type { Namespace } from '../kv/namespace.js';
 import { type Duration, isLongDuration, toMs, unitHint } from '../values/duration.js';
+import { toBytes } from '../values/key.js';
 import { checkNamed } from './named.js';
 import { retryUntilAnswered } from './retry-until-answered.js';
 import { WAIT_OPTIONS, type WaitOptions, withWaitLimit } from './wait-limit.js';
@@ -76,7 +77,7 @@ export class RateLimiter {
             const end = space
               .txn()
               .if((t) => [t.mod(name).eq(kv.modRevision)])
-              .then((t) => [t.delete(name)]);
+              .then((t) => [t.delete(toBytes(name))]);
             // A repetition has no effect.
             await retryUntilAnswered(calls, signal, () => end.commit({ signal }));
           } else {

@@ -179,7 +179,7 @@ export class Registration implements AsyncClosable {
         const change = this.#space
           .txn()
           .if(() => [keys.when.mod(key).eq(kv?.modRevision ?? 0)])
-          .then(() => [isHealthy ? put() : keys.op.delete(key)]);
+          .then(() => [isHealthy ? put() : keys.op.delete(toBytes(key))]);
         const { succeeded } = await retryUntilAnswered(calls, signal, () => change.commit({ signal }));
         hasWritten ||= succeeded;
         if (!isHealthy) this.#listedIn = undefined;
@@ -226,6 +226,9 @@ export async function register(
   return registration!;
 }
 
+/** What a template makes of a host or port that is not set. */
+const MISSING_PART = /(?:^|\/\/)(?:undefined|null)(?:[:/]|$)|:(?:undefined|null|NaN)(?:\/|$)|\[object \w+\]/;
+
 function checkInstance(instance: Instance): void {
   for (const name of Object.keys(REGISTER_OPTIONS)) {
     if (!isObject(instance) || instance[name] === undefined) continue;
@@ -233,4 +236,7 @@ function checkInstance(instance: Instance): void {
     throw unknownOption(`instance.${name}`, remedy);
   }
   checkOptions<Instance>(instance, { address: required(NAME), metadata: CHECKED }, 'instance');
+  if (!MISSING_PART.test(instance.address)) return;
+  const problem = `instance.address ${JSON.stringify(instance.address)} lacks its host or port`;
+  throw new EtcdError('INVALID_ARGUMENT', `${problem}: set the variable that it is made of`);
 }

@@ -1,5 +1,5 @@
 import type { Namespace } from '../kv/namespace.js';
-import { Candidates } from './candidates.js';
+import { ALL_LOCKS, Candidates } from './candidates.js';
 import { Lock } from './lock.js';
 import { checkNamed } from './named.js';
 import { type AcquireOptions, acquireInOrder } from './queued-key.js';
@@ -14,7 +14,11 @@ export async function readLock(client: Namespace, name: string, options: Acquire
   // biome-ignore lint/complexity/noArguments: a parameter would make the mistake legal in TypeScript.
   checkNamed(client, name, arguments[3]);
   return new Lock(
-    await acquireInOrder(client, { name: `${name}/read`, blockers: new Candidates(client, `${name}/write`) }, options),
+    await acquireInOrder(
+      client,
+      { name: `${name}/read`, blockers: new Candidates(client, name, ['', 'write/']) },
+      options,
+    ),
   );
 }
 
@@ -23,10 +27,6 @@ export async function writeLock(client: Namespace, name: string, options: Acquir
   // biome-ignore lint/complexity/noArguments: a parameter would make the mistake legal in TypeScript.
   checkNamed(client, name, arguments[3]);
   return new Lock(
-    await acquireInOrder(
-      client,
-      { name: `${name}/write`, blockers: new Candidates(client, name, ['read', 'write']) },
-      options,
-    ),
+    await acquireInOrder(client, { name: `${name}/write`, blockers: new Candidates(client, name, ALL_LOCKS) }, options),
   );
 }

@@ -1,5 +1,6 @@
 import { checkOptions, POSITIVE, required } from '../arguments.js';
 import type { Namespace } from '../kv/namespace.js';
+import { ALL_LOCKS, Candidates } from './candidates.js';
 import { Lock } from './lock.js';
 import { checkQueuedName } from './named.js';
 import { ACQUIRE_OPTIONS, type AcquireOptions, acquireInOrder } from './queued-key.js';
@@ -25,7 +26,12 @@ export async function semaphore(client: Namespace, name: string, options: Semaph
   return new Lock(
     await acquireInOrder(
       client,
-      { name, value: permitsValue(permits), strategy: waitUntilAmongOldest(permits) },
+      {
+        name,
+        value: permitsValue(permits),
+        blockers: new Candidates(client, name, ALL_LOCKS),
+        strategy: waitUntilAmongOldest(permits),
+      },
       acquire,
     ),
   );

@@ -138,7 +138,7 @@ export class Tx<V = string, In = V> {
     // biome-ignore lint/complexity/noArguments: a parameter would make the mistake legal in TypeScript.
     refuseSurplus(arguments[1], 'tx.delete takes only a key');
     this.#checkUse(key);
-    this.#writes.set(key, { op: this.#store.op.delete(key), value: undefined });
+    this.#writes.set(key, { op: this.#store.op.delete(toBytes(key)), value: undefined });
   }
 
   /** Runs the function. Afterwards the transaction can only be committed. @internal */

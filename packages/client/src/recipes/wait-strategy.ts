@@ -4,6 +4,7 @@ import type { Namespace } from '../kv/namespace.js';
 import type { Store } from '../kv/store.js';
 import type { Condition } from '../txn/condition.js';
 import type { Key, Range } from '../values/key.js';
+import type { KeyValue } from '../values/key-value.js';
 import type { Candidates } from './candidates.js';
 import { followState } from './follow-state.js';
 import { keyGone } from './own-key.js';
@@ -53,8 +54,9 @@ export function permitsValue(permits: number): string {
   return `permits=${permits}`;
 }
 
-/** Keys of other recipes and of earlier releases state no limit. */
-function permitsOf(value: unknown): number {
+/** Readers and writers admit no other holder. Keys of other clients and of earlier releases state no limit. */
+function permitsOf({ key, value }: KeyValue<unknown, Uint8Array>): number {
+  if (toLatin1(key).includes('/')) return 1;
   const digits = typeof value === 'string' ? /^permits=([1-9]\d*)$/.exec(value)?.[1] : undefined;
   return digits === undefined ? Number.POSITIVE_INFINITY : Number(digits);
 }
@@ -67,7 +69,7 @@ export function waitUntilAmongOldest(count: number): WaitStrategy {
       // Throws if the own key was lost in the meantime.
       const { kvs, revision } = await olderKeys(space, context, {});
       const older = kvs.filter((kv) => blockers.has(kv));
-      const limit = older.reduce((least, { value }) => Math.min(least, permitsOf(value)), count);
+      const limit = older.reduce((least, kv) => Math.min(least, permitsOf(kv)), count);
       if (older.length < limit) return;
       onMustWait();
       // A smaller limit ends with its key, so then each release counts.

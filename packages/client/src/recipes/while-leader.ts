@@ -56,7 +56,7 @@ export async function whileLeader<T>(
       const term = new LinkedAbortController(signal, leadership.signal);
       let unnoticedLoss: EtcdError | undefined;
       try {
-        const result = await task(term.signal, leadership);
+        const result = await task(withPropertiesOf(leadership, term.signal), leadership);
         if (!term.signal.aborted) {
           unnoticedLoss = await leadership.queuedKey.verify();
           if (unnoticedLoss === undefined) return result;
@@ -75,4 +75,14 @@ export async function whileLeader<T>(
   } finally {
     end.unlink();
   }
+}
+
+/** A task that is written like the body of `withLock`, as `({ signal, guard }) => …`, gets what it names. */
+function withPropertiesOf(leadership: Leadership, signal: AbortSignal): AbortSignal {
+  return Object.defineProperties(signal, {
+    signal: { value: signal },
+    guard: { get: () => leadership.guard },
+    fencingToken: { get: () => leadership.fencingToken },
+    isHeld: { get: () => leadership.isHeld },
+  });
 }

@@ -1,4 +1,5 @@
 import { check, isObject, type Kind } from '../arguments.js';
+import { isKeyValue } from '../values/key-value.js';
 import { checkPreserved, explainLoss, jsonLosses } from './json-loss.js';
 import { describeIssues, pathOf, resultOf, type StandardSchema, validate } from './standard-schema.js';
 
@@ -12,6 +13,9 @@ export interface Codec<Out, In = Out> {
 
 /** Rejects invalid UTF-8, and keeps a byte order mark. */
 const UTF8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
+
+const KEY_VALUE =
+  'it is a key-value with its revisions: pass its .value, as in { ...kv.value }, or { kv } to store all of it';
 
 /** Strings, the default. Reading invalid UTF-8 fails. Bytes can be put, too. */
 export const text: Codec<string, string | Uint8Array> = {
@@ -50,6 +54,7 @@ export function json(schema?: StandardSchema): Codec<unknown> {
   if (schema !== undefined) check('schema', schema, SCHEMA);
   return {
     encode(value) {
+      if (isKeyValue(value)) throw new TypeError(KEY_VALUE);
       if (schema !== undefined) validate(schema, value);
       const encoded = stringify(value);
       checkPreserved(value, encoded);

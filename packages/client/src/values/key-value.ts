@@ -1,4 +1,4 @@
-import type { EtcdError } from '../errors.js';
+import { EtcdError } from '../errors.js';
 import type { LeaseId } from './ids.js';
 import type { Key } from './key.js';
 
@@ -30,7 +30,23 @@ export class Entry<V, K extends Key> implements KeyValue<V, K> {
   toJSON(): object {
     return { ...this, lease: this.lease?.toString(16) };
   }
+
+  [Symbol.toPrimitive](): never {
+    throw new EtcdError('INVALID_ARGUMENT', 'a key-value is no string or number: use its .value, as in kv?.value');
+  }
 }
+
+/** Whether a value is a key-value of this package, or has all its properties after a spread. */
+export function isKeyValue(value: unknown): boolean {
+  if (typeof (value as Partial<KeyValue> | null | undefined)?.createRevision !== 'number') return false;
+  // After a passage through JSON, the lease is absent or a string. That is data of the caller.
+  const { lease } = value as KeyValue;
+  return (
+    FIELDS.every((name) => Object.hasOwn(value as object, name)) && (lease === undefined || typeof lease === 'bigint')
+  );
+}
+
+const FIELDS = ['key', 'value', 'modRevision', 'version', 'lease'];
 
 /** A key-value that cannot be decoded. Reading its `value` throws. If its key is not UTF-8, `key` has the bytes. */
 export class InvalidEntry<V, K extends Key> extends Entry<V, K> {

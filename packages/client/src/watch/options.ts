@@ -1,4 +1,4 @@
-import { COUNT, FLAG, type KindsOf, oneOf, orInfinity, SIGNAL } from '../arguments.js';
+import { COUNT, FLAG, type Kind, type KindsOf, oneOf, orInfinity, POSITIVE, SIGNAL } from '../arguments.js';
 import { AS, type CodecOrName } from '../typed/codec.js';
 import { DURATION, type Duration } from '../values/duration.js';
 
@@ -10,7 +10,7 @@ export type OnCompacted = 'throw' | 'resync';
 
 /** Options of a watch. */
 export interface WatchOptions<A extends CodecOrName | undefined = undefined, C extends OnCompacted = 'throw'> {
-  /** The first revision wanted. Default: the one after the latest. */
+  /** The first revision wanted, 1 or more. Default: the one after the latest. */
   readonly from?: number | undefined;
   /** Include the previous key-value in events. */
   readonly prevKv?: boolean | undefined;
@@ -36,8 +36,14 @@ export interface WatchOptions<A extends CodecOrName | undefined = undefined, C e
   readonly signal?: AbortSignal | undefined;
 }
 
+/** To etcd, revision 0 means "from now on"; to most callers, "from the beginning". */
+const FROM: Kind = {
+  ...POSITIVE,
+  hint: (value) => (value === 0 ? 'Pass 1 for the whole history, or omit it for only new changes' : undefined),
+};
+
 export const WATCH_OPTIONS: KindsOf<WatchOptions<CodecOrName, OnCompacted>> = {
-  from: COUNT,
+  from: FROM,
   prevKv: FLAG,
   only: oneOf('put', 'delete'),
   as: AS,

@@ -191,13 +191,13 @@ export class RangeCache<V = string, K extends Key = string, Name extends string 
   }
 
   /** All valid keys with their key-values, in no particular order. */
-  *entries(): IterableIterator<[K, KeyValue<V, K>]> {
-    for (const kv of this.values()) yield [kv.key, kv];
+  entries(): [K, KeyValue<V, K>][] {
+    return this.values().map((kv) => [kv.key, kv]);
   }
 
-  /** All valid key-values, in no particular order. */
-  values(): IterableIterator<KeyValue<V, K>> {
-    return this.#readable().valid.values();
+  /** A new array of all valid key-values, in no particular order. */
+  values(): KeyValue<V, K>[] {
+    return [...this.#readable().valid.values()];
   }
 
   /** The valid keys with an index value. */

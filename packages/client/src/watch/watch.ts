@@ -49,6 +49,8 @@ export class Watch<E extends { readonly revision: number }> implements AsyncIter
   #createdRevision: number | undefined;
   /** The error that ended the watch, until it was thrown to the reader. */
   #error: EtcdError | undefined;
+  /** A loop was left, or has thrown the error. Another one would end at once, as if there were no changes. */
+  #isSpent = false;
   /** Resolved at the next batch, when the watch is first created, and when it is closed. */
   #change: Deferred<true> | undefined;
 
@@ -151,15 +153,26 @@ export class Watch<E extends { readonly revision: number }> implements AsyncIter
   }
 
   #iterator<T>(next: () => Promise<IteratorResult<T>>): AsyncIterableIterator<T> {
+    this.#checkNotSpent();
     const iterator: AsyncIterableIterator<T> = {
-      [Symbol.asyncIterator]: () => iterator,
+      [Symbol.asyncIterator]: () => {
+        this.#checkNotSpent();
+        return iterator;
+      },
       next,
       return: async () => {
+        if (this.#status !== 'closed') this.#isSpent = true;
         await this.close();
         return DONE;
       },
     };
     return iterator;
+  }
+
+  #checkNotSpent(): void {
+    if (!this.#isSpent) return;
+    const remedy = 'create a new one with { from: watch.revision + 1 }, or catch errors inside the loop';
+    throw new EtcdError('CLOSED', `this watch has ended with an earlier loop over it: ${remedy}`);
   }
 
   #push(batch: WatchBatch<E>): void {
@@ -207,8 +220,9 @@ export class Watch<E extends { readonly revision: number }> implements AsyncIter
     if (this.#status !== 'closed') return this.#nextChange();
     const error = this.#error;
     this.#error = undefined;
-    if (error !== undefined) throw error;
-    return false;
+    if (error === undefined) return false;
+    this.#isSpent = true;
+    throw error;
   }
 
   #discard(): void {

@@ -2,6 +2,7 @@ import { describe, isBytes } from '../arguments.js';
 import { EtcdError } from '../errors.js';
 import { type Codec, type CodecOrName, codecOf, type Decoded, schemaHint } from '../typed/codec.js';
 import type { Key, KeyPrefix } from '../values/key.js';
+import { isKeyValue } from '../values/key-value.js';
 import { type OnInvalid, Reader } from './reader.js';
 
 /** The type of values that are read with `as: A`, where `V` is the default. */
@@ -29,8 +30,11 @@ export class Format<V, In, K extends Key> {
     return new Reader(this.scope, codecOf(as) as Codec<ValueAs<A, V>, never>, onInvalid);
   }
 
-  /** @throws EtcdError `INVALID_VALUE` */
-  encode(key: Key, value: In): Uint8Array | string {
+  /**
+   * @param otherValues  the remedy for a value that is neither text nor bytes
+   * @throws EtcdError `INVALID_VALUE`
+   */
+  encode(key: Key, value: In, otherValues = 'store({ value: json() }) takes other values'): Uint8Array | string {
     let encoded: Uint8Array | string;
     try {
       encoded = this.codec.encode(value);
@@ -42,7 +46,7 @@ export class Format<V, In, K extends Key> {
     if (typeof encoded === 'string' || isBytes(encoded)) return encoded;
     // `text` and `bytes` return their input.
     const what = Object.is(encoded, value) ? 'the value' : 'what the codec makes of the value';
-    const hint = this.#mistake(value) ?? 'store({ value: json() }) takes other values';
+    const hint = this.#mistake(value) ?? (isKeyValue(value) ? 'it is a key-value, so pass its .value' : otherValues);
     const message = `${what} for ${printable(key)} must be a string or a Uint8Array, not ${describe(encoded)}: ${hint}`;
     throw new EtcdError('INVALID_VALUE', message, { key });
   }

@@ -7,8 +7,8 @@ const listed = await register(client, 'accounts', { address: '10.0.0.1:80', meta
 await changes.next();
 
 const random = <T>(list: readonly T[]): T | undefined => list[Math.floor(Math.random() * list.length)];
-console.log(random([...accounts.values()])?.value.address);
+console.log(random(accounts.values())?.value.address);
 
 await listed.close();
 await changes.next();
-console.log(random([...accounts.values()])?.value.address);
+console.log(random(accounts.values())?.value.address);
