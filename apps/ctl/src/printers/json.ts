@@ -115,7 +115,12 @@ export function jsonRenderers({ stdout }: Host, { isHex }: PrinterOptions): Rend
         format,
         files,
         size: sizeBytes,
-        ...(member && { ...member, id: member.id.toString(16), clusterId: member.clusterId.toString(16) }),
+        ...(member && {
+          ...member,
+          id: member.id.toString(16),
+          clusterId: member.clusterId.toString(16),
+          voters: member.voters.map((id) => id.toString(16)),
+        }),
         findings: findings.map((finding) => ({ ...finding })),
       }),
     backup: ({ clusterId, ranges, keysOnly, gaps, fulls, bytes }) =>

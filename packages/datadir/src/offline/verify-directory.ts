@@ -16,12 +16,19 @@ import { isDatabaseName } from '../layout/database-dirs.js';
 import { findFormat, namesIn } from '../layout/format.js';
 import { isUnfinished, MARKER_POLICY, readMarkers } from '../layout/markers.js';
 import { isSegmentName, NAMES, type Names } from '../layout/names.js';
+import { readLoggedMembers } from '../log/force-new-cluster.js';
 import { type CommandOptions, Meter, meteredFiles } from '../progress.js';
 import { withReads } from '../read-only-files.js';
+import { confStateIn } from '../tables/meta.js';
 import { refuseRunningEtcd, refuseRunningMember } from './data-directory.js';
 import { type Finding, Findings, REPLACE_LOG, REPLACE_MEMBER } from './findings.js';
-import { verifyEtcdDatabase, verifyKontikiDatabases, verifyTogether } from './verify-databases.js';
-import { verifyLog } from './verify-log.js';
+import {
+  type VerifiedDatabase,
+  verifyEtcdDatabase,
+  verifyKontikiDatabases,
+  verifyTogether,
+} from './verify-databases.js';
+import { type VerifiedLog, verifyLog } from './verify-log.js';
 
 export interface VerifyOptions extends CommandOptions {
   /** The directory of a stopped Kontiki or etcd. */
@@ -39,9 +46,19 @@ export interface VerifyResult {
   readonly files: number;
   readonly sizeBytes: number;
   /** Undefined if the log or the database cannot be read. */
-  readonly member:
-    | { readonly id: bigint; readonly clusterId: bigint; readonly appliedIndex: number; readonly lastIndex: number }
-    | undefined;
+  readonly member: VerifiedMember | undefined;
+}
+
+interface VerifiedMember {
+  readonly id: bigint;
+  readonly clusterId: bigint;
+  readonly appliedIndex: number;
+  readonly lastIndex: number;
+  readonly lastTerm: number;
+  /** As of the last entry. */
+  readonly voters: readonly bigint[];
+  /** Whether it is a voter or a learner then. */
+  readonly isMember: boolean;
 }
 
 /**
@@ -127,8 +144,7 @@ export async function verifyFiles(
   if (String([...sizes]) !== String([...(await sizesOfFiles(disk, paths, names))])) {
     throw new OfflineError('OFFLINE_IN_USE', `${root} was changed while it was read: stop the server first`);
   }
-  const { nodeId: id = 0n, clusterId = 0n } = log?.log.metadata ?? {};
-  const member = log && database && { id, clusterId, appliedIndex: database.applied, lastIndex: log.last };
+  const member = log && database && describeMember(log, database);
   // Other damage must not lead the operator to replace what may be the only current data.
   const refusal = markers.find(({ kind }) => kind === 'refused');
   const all = findings
@@ -139,6 +155,22 @@ export async function verifyFiles(
         : { ...finding, remedy: `Follow the advice for ${refusal.path} first. ${finding.remedy}` },
     );
   return { ...about, findings: all, member };
+}
+
+function describeMember({ log, last }: VerifiedLog, { applied, tables }: VerifiedDatabase): VerifiedMember {
+  const { nodeId: id, clusterId } = log.metadata;
+  const confState = (tables && confStateIn(tables)) ?? { voters: [], learners: [] };
+  const { voters, members } = readLoggedMembers(log, confState, applied);
+  const lastTerm = (log.entries.at(-1) ?? log.snapshot)?.term ?? 0;
+  return {
+    id,
+    clusterId,
+    appliedIndex: applied,
+    lastIndex: last,
+    lastTerm,
+    voters: [...voters],
+    isMember: members.has(id),
+  };
 }
 
 /** Checks a database file beside the log of Kontiki. @returns undefined if there is none */

@@ -10,7 +10,7 @@ import { AFTER_CRASH, type Findings, REPLACE_LOG } from './findings.js';
 
 /** A log whose files are readable. */
 export interface VerifiedLog {
-  /** Its entries have no data. */
+  /** Only its changes of the membership have their data. */
   readonly log: RecoveredRaftLog;
   /** It has the entries behind `base`, up to `last`. */
   readonly base: number;
@@ -72,7 +72,8 @@ function withoutData(records: AsyncIterable<WalRecord>): AsyncIterable<WalRecord
   return {
     async *[Symbol.asyncIterator]() {
       for await (const record of records) {
-        yield record.type === ENTRY ? encodeEntry({ ...decodeEntry(record.data), data: EMPTY }) : record;
+        const entry = record.type === ENTRY ? decodeEntry(record.data) : undefined;
+        yield entry?.kind === 'normal' ? encodeEntry({ ...entry, data: EMPTY }) : record;
       }
     },
   };
