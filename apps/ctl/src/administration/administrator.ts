@@ -6,6 +6,7 @@ import { ADMIN } from '../cluster-folder/names.js';
 import { type Invocation, inheritedFlags } from '../command-line/command.js';
 import { applyEnvironment } from '../command-line/environment.js';
 import type { MemberUrls } from '../formats/member-address.js';
+import type { Host } from '../process/host.js';
 import { Log } from '../process/log.js';
 import { CallError } from '../session/call-error.js';
 import { failedWith } from '../session/error-kinds.js';
@@ -50,39 +51,48 @@ export function sourceAddressRemedy(addHost: string): string {
   );
 }
 
+export interface MemberLimits {
+  /** Of one call. */
+  readonly timeoutMs: number;
+  readonly limits: ReturnType<typeof limitsOf>;
+}
+
 /** A connection to the members of a folder, as root. */
 export class Administrator implements AsyncDisposable {
   readonly settings: Settings;
   readonly #session: Session;
-  readonly #invocation: Invocation;
+  readonly #host: Host;
   readonly #folder: ClusterFolder;
   readonly #timeoutMs: number;
 
-  private constructor(session: Session, invocation: Invocation, folder: ClusterFolder, timeoutMs: number) {
+  private constructor(session: Session, host: Host, folder: ClusterFolder, timeoutMs: number) {
     this.#timeoutMs = timeoutMs;
     this.settings = session.settings;
     this.#session = session;
-    this.#invocation = invocation;
+    this.#host = host;
     this.#folder = folder;
   }
 
-  /** @param route  the members to ask, and how long they may take */
-  static async connect(
-    invocation: Invocation,
+  /** To all members, with the limits of the flags. */
+  static connect({ flags, host }: Invocation, folder: ClusterFolder): Promise<Administrator> {
+    const endpoints = folder.state.members.map(({ clientUrl }) => clientUrl);
+    return Administrator.open(host, folder, {
+      endpoints,
+      limits: limitsOf(flags),
+      timeoutMs: flags.number('command-timeout'),
+    });
+  }
+
+  static async open(
+    host: Host,
     folder: ClusterFolder,
-    route?: Pick<Settings, 'endpoints'> & { readonly timeoutMs: number },
+    { endpoints, limits, timeoutMs }: MemberLimits & Pick<Settings, 'endpoints'>,
   ): Promise<Administrator> {
-    const { timeoutMs = invocation.flags.number('command-timeout'), ...target } = route ?? {};
     await checkAdminExpiry(folder);
     const { certFile, keyFile, caFile } = folder.holder(ADMIN, 'client');
-    const settings = {
-      ...limitsOf(invocation.flags),
-      endpoints: folder.state.members.map(({ clientUrl }) => clientUrl),
-      tls: readTls({ cert: certFile, key: keyFile, ca: caFile, isInsecure: false }),
-      credentials: undefined,
-      ...target,
-    };
-    return new Administrator(await Session.open(settings, SILENT), invocation, folder, timeoutMs);
+    const tls = readTls({ cert: certFile, key: keyFile, ca: caFile, isInsecure: false });
+    const session = await Session.open({ ...limits, endpoints, tls, credentials: undefined }, SILENT);
+    return new Administrator(session, host, folder, timeoutMs);
   }
 
   /** @throws CallError if the cluster refuses; Error with the reason if no member answers */
@@ -104,7 +114,7 @@ export class Administrator implements AsyncDisposable {
         }
         // A member that has not applied the latest change of authentication refuses the call as with a stale token.
         if (!failedWith(cause, 'not-ready', 'stale-token') || retries === MAX_RETRIES) throw cause;
-        await this.#invocation.host.sleep(RETRY_MS);
+        await this.#host.sleep(RETRY_MS);
       }
     }
   }

@@ -59,7 +59,7 @@ export interface State {
   readonly requestedLifetimes?: Readonly<Record<string, Readonly<Record<string, number | 'ca'>>>>;
   /** Present if the last deployment reached the members only through SSH. An empty user is that of the SSH configuration. */
   readonly ssh?: { readonly user: string } | undefined;
-  /** The first revision of the last `cluster restore`. The next one begins above it. */
+  /** The first revision of the last `cluster restore` or `recover`. The next one begins above it. */
   readonly restoredRevision?: number;
 }
 
@@ -172,12 +172,8 @@ export class ClusterFolder implements AsyncDisposable {
   async #updateInitialCluster(name: string): Promise<void> {
     const file = this.at(name, 'config.yml');
     const text = existsSync(file) ? await readEditedFile(file) : '';
-    const pairs = this.#state.members
-      .map((member) => `${member.name}=${member.peerUrl}`)
-      .sort()
-      .join();
     if (!INITIAL_CLUSTER.test(text)) return;
-    const lines = `initial-cluster: ${JSON.stringify(pairs)}\ninitial-cluster-state: existing`;
+    const lines = `${initialClusterLine(this.#state.members)}\ninitial-cluster-state: existing`;
     await replaceFile(
       file,
       text.replace(INITIAL_CLUSTER, (_old, lineEnd: string) => lines.replace('\n', lineEnd)),
@@ -192,6 +188,10 @@ export class ClusterFolder implements AsyncDisposable {
   /** A path in it. */
   at(...names: readonly (string | number)[]): string {
     return join(this.path, ...names.map(String));
+  }
+
+  has(...names: readonly string[]): boolean {
+    return existsSync(this.at(...names));
   }
 
   /** A command line about this folder, for messages. */
@@ -272,6 +272,16 @@ unset kontiki_dir
  */
 export function trustedPart(chain: Chain, kind: Holder['kind']): Chain {
   return kind === 'member' ? chain.slice(0, 1) : chain;
+}
+
+/** The config.yml with these members, as {@link ClusterFolder.setMembers} lists them. */
+export function withInitialCluster(config: string, members: readonly MemberUrls[]): string {
+  return config.replace(INITIAL_CLUSTER, (lines) => lines.replace(/^.*/, () => initialClusterLine(members)));
+}
+
+function initialClusterLine(members: readonly MemberUrls[]): string {
+  const pairs = members.map(({ name, peerUrl }) => `${name}=${peerUrl}`);
+  return `initial-cluster: ${JSON.stringify(pairs.sort().join())}`;
 }
 
 /** @throws Error if the name is invalid, or has another meaning in the folder */

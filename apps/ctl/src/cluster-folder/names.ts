@@ -13,8 +13,6 @@ export const DEPLOY_FILE = 'deploy.yml';
 export const DEFAULT_BACKUP_METRICS = '127.0.0.1:2382';
 /** The ids of the deployments that the folder knows, one in each line. */
 export const DEPLOYMENTS_FILE = 'deployments.txt';
-/** The progress of an unfinished `cluster restore`. */
-export const RESTORE_FILE = 'restore.json';
 /** The backup's secret key, until the operator has moved it to a safe place. */
 export const BACKUP_KEY_FILE = 'backup.key';
 /** The configuration with which Prometheus scrapes the members and the backup. */

@@ -36,11 +36,19 @@ export function checkConfig(config: string, path: string): { readonly problem: s
 
 /** The quota and the memory budget of a config.yml in bytes; infinite where it sets no limit, or is invalid. */
 export function limitsIn(config: string): { readonly quota: number; readonly memory: number } {
+  const { 'quota-backend-bytes': quota = -1, 'memory-budget': memory } = valuesIn(config) ?? {};
+  return { quota: quota < 0 ? Infinity : quota || DEFAULT_QUOTA_BYTES, memory: memory || Infinity };
+}
+
+/** For how long a new member must keep up before it is promoted; 0 if it never is, or the config.yml is invalid. */
+export function promotionDelayMsIn(config: string): number {
+  return valuesIn(config)?.['promote-learners-after'] ?? 0;
+}
+
+function valuesIn(config: string) {
   const file = readConfigFile(config, 'config.yml');
   const merged = 'problem' in file ? file : merge(file.settings, []);
-  if ('problem' in merged) return { quota: Infinity, memory: Infinity };
-  const { 'quota-backend-bytes': quota, 'memory-budget': memory } = merged.value.values;
-  return { quota: quota < 0 ? Infinity : quota || DEFAULT_QUOTA_BYTES, memory: memory || Infinity };
+  return 'problem' in merged ? undefined : merged.value.values;
 }
 
 export function warningNote(path: string, { message, fields }: Warning): string {

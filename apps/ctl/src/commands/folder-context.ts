@@ -4,7 +4,7 @@ import type { FolderContext } from '../administration/folder-context.js';
 import { folderAuthority } from '../administration/open-authority.js';
 import type { ClusterFolder } from '../cluster-folder/cluster-folder.js';
 import type { Invocation } from '../command-line/command.js';
-import { openTunnel } from '../deploy/run/tunnel.js';
+import { openTunnel } from './tunnel.js';
 
 /** Connects a procedure on a cluster folder with the flags and the terminal. */
 export function contextOf(invocation: Invocation, folder: ClusterFolder): FolderContext {

@@ -12,6 +12,7 @@ const EXPLAINED_IN: Readonly<Record<string, string>> = {
   clients: '[Who is connected](../guides/monitoring.md#who-is-connected)',
   'cluster deploy': '[cluster deploy](deploy.md)',
   'cluster remove': '[Remove a member](deploy.md#remove-a-member)',
+  'cluster recover': '[Recover from a survivor](deploy.md#recover-from-a-survivor)',
   'cluster restore': '[Restore the cluster](deploy.md#restore-the-cluster)',
   doctor: '[Diagnosing a cluster](doctor.md)',
   history: '[Undo a change](../guides/undo-a-change.md)',

@@ -5,12 +5,11 @@ import { freePorts } from '@kontiki-tools/harness';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { ageDecryptor, generateKey } from '../../src/backup/storage/age.js';
 import { ClusterFolder } from '../../src/cluster-folder/cluster-folder.js';
-import type { Invocation } from '../../src/command-line/command.js';
 import { dropMember } from '../../src/deploy/folder/drop-member.js';
 import { readWanted } from '../../src/deploy/folder/wanted.js';
 import { settingOf } from '../../src/deploy/plan/member-config.js';
 import { BACKUP_VARIABLES, configOf } from '../../src/deploy/plan/model.js';
-import { recordTunnel } from '../../src/deploy/run/tunnel.js';
+import { recordTunnel, type Site } from '../../src/deploy/run/site.js';
 import { Workbench } from '../certificates/workbench.js';
 
 let bench: Workbench;
@@ -89,10 +88,10 @@ it.each(['cluster sync', 'cert check', 'cert issue shop'])('%s names --ssh if it
 it('records that the members are reached only through SSH, until they are reached directly', async () => {
   const [client, peer] = await freePorts(2);
   await bench.ctl(`cluster init --dir @/cluster m1=127.0.0.1:${client}:${peer}`);
-  const flags = { number: () => 30_000, text: () => 'ann' };
   const record = async () => {
-    const invocation = { flags, host: { stdout: { write() {} } } } as unknown as Invocation;
-    await recordTunnel(invocation, await ClusterFolder.open(bench.at('cluster')));
+    const folder = await ClusterFolder.open(bench.at('cluster'));
+    const site = { folder, sshUser: 'ann', limits: { dialTimeoutMs: 30_000 }, host: { stdout: { write() {} } } };
+    await recordTunnel(site as unknown as Site);
     return JSON.parse(bench.read('cluster/cluster.json')).ssh;
   };
   expect(await record()).toEqual({ user: 'ann' });

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { pemOf } from '../../src/certificates/chain.js';
-import { BACKUP_VARIABLES, hashOf, type PackageFacts } from '../../src/deploy/plan/model.js';
+import { BACKUP_VARIABLES, hashOf, type PackageFacts, type Usage } from '../../src/deploy/plan/model.js';
 import type { Step } from '../../src/deploy/plan/steps.js';
 import { ca, configOf, otherCa, plan, type World, world } from './world.js';
 
@@ -71,7 +71,7 @@ describe('founding', () => {
     Object.assign(w.machines.m3, BLANK, { dataDirectories: ['/var/lib/kontiki/m3.damaged'] });
     expect(plan(w, { start: ['m3'] }).refusal).toContain('lose-a-member.md');
     Object.assign(w.cluster!.members[2]!, { hasStarted: false, isLearner: true });
-    expect(plan(w).lines.at(-1)).toBe('start m3');
+    expect(plan(w).lines.slice(-2)).toEqual(['start m3', 'wait until m3 is promoted to a voter']);
     w.machines.m3 = { ...world().machines.m3, ...STOPPED, data: { clusterId: 7n, nodeId: 99n } };
     expect(plan(w).refusal).toContain('data of a removed member');
   });
@@ -187,7 +187,7 @@ describe('dangerous settings', () => {
     Object.assign(w.cluster!.members[2]!, { hasStarted: false });
     expect(plan(w).refusal).toContain('another wal-dir');
     Object.assign(w.cluster!.members[2]!, { isLearner: true });
-    expect(plan(w).lines.at(-1)).toBe('start m3');
+    expect(plan(w).lines.slice(-2)).toEqual(['start m3', 'wait until m3 is promoted to a voter']);
   });
 
   it('starts nothing while a machine, or the file of an unreachable one, has force-new-cluster', () => {
@@ -213,7 +213,7 @@ describe('lowered limits', () => {
   const MB = 1_000_000;
   const using = (usedBytes: number, limitBytes: number, w = world()) => {
     const fill = { usedBytes, limitBytes };
-    w.each((_, __, i) => w.usage.set(`m${i}`, { quota: fill, memory: fill, alarms: [] }));
+    w.each((_, __, i) => w.usage.set(`m${i}`, { quota: fill, memory: fill, alarms: [] } as unknown as Usage));
     return w;
   };
   const set = (w: World, key: string, bytes: number) => changeSetting(w, `${key}: ${bytes}\n`);
@@ -279,6 +279,12 @@ describe('restarts', () => {
       ...['m2', 'm3', 'm1'].flatMap((name) => [`${name}: install kontiki 2`, `${name}: restart`]),
       ...['backup: install kontiki 2', 'backup: start, and verify'],
     ]);
+  });
+
+  it('save the snapshot of a rollback under another name than that of the upgrade', () => {
+    const w = world();
+    for (const machine of Object.values(w.machines)) machine.package = { ...NEWER, change: 'downgrade' };
+    expect(plan(w, { allowsDowngrade: true }).lines[0]).toContain('before-rollback.db');
   });
 
   it('are not needed for new certificates or an added CA, but for a removed one', () => {

@@ -1,15 +1,21 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { describeRemovalStep, planRemoval } from '../../src/deploy/plan/removal.js';
+import { describeStep } from '../../src/deploy/plan/describe.js';
+import { planRemoval } from '../../src/deploy/plan/removal.js';
 import { inputsOf, type World, world } from './world.js';
 
 function remove(w: World, name: string, ...properties: 'mount-point'[]) {
-  const directories = [{ path: '/data', freeBytes: 0, properties: new Set(properties) }];
-  const plan = planRemoval({ name, ...inputsOf(w), directories });
+  const directories = new Map([
+    [name, [{ path: '/data', freeBytes: 0, usedBytes: 0, properties: new Set(properties) }]],
+  ]);
+  const { wanted, found } = inputsOf(w);
+  const plan = planRemoval({ name, id: 'ID', wanted, found: { ...found, directories } });
   return {
-    ...plan,
+    steps: plan.steps,
+    refusal: plan.refusals[0],
+    left: plan.warnings[0],
     kinds: plan.steps.map(({ kind }) => kind),
-    lines: plan.steps.map((step) => describeRemovalStep(name, step)),
+    lines: plan.steps.map(describeStep),
   };
 }
 
@@ -26,7 +32,7 @@ it('lets a leader hand over to a healthy voter first', () => {
   const w = world(5);
   w.machines.m2.isReady = false;
   w.cluster!.members[2]!.isLearner = true;
-  expect(remove(w, 'm1').steps.slice(0, 2)).toEqual([
+  expect(remove(w, 'm1').steps.slice(0, 2)).toMatchObject([
     { kind: 'move-leader', from: 'm1', to: 'm4', id: 4n },
     { kind: 'remove', id: 1n, through: 'm4' },
   ]);

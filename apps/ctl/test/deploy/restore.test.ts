@@ -2,10 +2,12 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { bumpAbove } from '../../src/backup/read/bump-step.js';
 import { pemOf } from '../../src/certificates/chain.js';
-import type { DataDirectory } from '../../src/deploy/plan/data-directories.js';
-import { describeRestore, describeRestoreStep } from '../../src/deploy/plan/describe-restore.js';
-import { checkMachines, droppedMembers, planRestore } from '../../src/deploy/plan/restore.js';
-import type { RestoreOptions, RestoreRecord } from '../../src/deploy/plan/restore-model.js';
+import { describeMembers, describeStep } from '../../src/deploy/plan/describe.js';
+import { BACKUP_VARIABLES, type DataDirectory, type Found } from '../../src/deploy/plan/model.js';
+import type { RestoreRecord } from '../../src/deploy/plan/progress.js';
+import { droppedMembers, planRestore } from '../../src/deploy/plan/restore.js';
+import { machineRefusals, type RestoreOptions } from '../../src/deploy/plan/restore-refusals.js';
+import { situationOf } from '../../src/deploy/plan/situation.js';
 import { configOf, inputsOf, otherCa, type World, world } from './world.js';
 
 const RESTORED = { clusterId: 0xabcn };
@@ -20,29 +22,40 @@ const BLANK = {
 } as const;
 
 interface Case {
-  readonly options?: Partial<RestoreOptions>;
+  readonly options?: Partial<RestoreOptions> & { readonly overwrites?: boolean };
+  readonly found?: Partial<Found>;
+  readonly logFreeBytes?: number;
   readonly record?: Partial<RestoreRecord>;
   readonly properties?: Record<string, string[]>;
   readonly freeBytes?: number;
 }
 
-function restore(w: World, { options: given, record: recorded, properties = {}, freeBytes = 2 ** 40 }: Case = {}) {
+function restore(w: World, given: Case = {}) {
+  const { record: recorded, properties = {}, freeBytes = 2 ** 40, logFreeBytes } = given;
   const { wanted, found: base } = inputsOf(w);
   const flags = {
     without: [],
-    sshUser: '',
+    isPointMoving: false,
+    confirmation: (point: string) => `restore --at ${point} --replace-data`,
     replacesData: true,
     allowsNoAuth: false,
     allowsDowngrade: false,
     overwrites: false,
   };
-  const options = { ...flags, ...given };
+  const options = { ...flags, ...given.options };
   const directoryOf = (name: string) =>
-    ({ path: '/data', freeBytes, properties: new Set(properties[name]) }) as DataDirectory;
+    ({ path: '/data', freeBytes, usedBytes: 0, properties: new Set(properties[name]) }) as DataDirectory;
   const found = {
     ...base,
-    directories: new Map(wanted.members.map(({ name }) => [name, [directoryOf(name)]])),
+    directories: new Map(
+      wanted.members.map(({ name }) => [
+        name,
+        [directoryOf(name), ...(logFreeBytes ? [{ ...directoryOf(name), path: '/log', freeBytes: logFreeBytes }] : [])],
+      ]),
+    ),
     revisions: new Map([['m1', 40]]),
+    writer: { peerUrls: [], time: '', isForRecipient: false },
+    ...given.found,
   };
   const record: RestoreRecord = {
     ...{
@@ -50,7 +63,7 @@ function restore(w: World, { options: given, record: recorded, properties = {}, 
       stage: 'sending',
       request: '',
       command: '',
-      point: '',
+      point: '30@1.2',
       title: 'revision 30',
       bumpRevision: 1000,
       revision: 1030,
@@ -59,11 +72,11 @@ function restore(w: World, { options: given, record: recorded, properties = {}, 
     dropped: droppedMembers(wanted, found, options.without),
     ...recorded,
   };
-  const plan = planRestore({ wanted, found, options }, record);
-  const lines = plan.steps.map((step) => describeRestoreStep(step).replace(/ on [\d.]+/, ''));
+  const situation = situationOf(wanted, found, options);
+  const plan = planRestore(situation, options, record);
+  const lines = plan.steps.map((step) => describeStep(step).replace(/ on [\d.]+/, ''));
   const [refusal, warning] = [plan.refusals.join('\n'), plan.warnings.join('\n')];
-  const early = (earlier?: RestoreRecord) =>
-    checkMachines({ wanted, found, options }, record.dropped, earlier).refusals.join('\n');
+  const early = (earlier?: RestoreRecord) => machineRefusals(situation, options, record.dropped, earlier).join('\n');
   return {
     ...plan,
     firstRefusal: early(),
@@ -71,7 +84,8 @@ function restore(w: World, { options: given, record: recorded, properties = {}, 
     lines,
     refusal,
     warning,
-    overview: describeRestore(wanted, found, record),
+    overview: describeMembers(wanted, found),
+    wayBack: plan.steps.find((step) => step.kind === 'way-back')?.script,
   };
 }
 
@@ -81,9 +95,7 @@ it('changes nothing on members that have data without --replace-data, and shows 
   const { steps, refusal, overview } = restore(w, { options: { replacesData: false } });
   expect(steps).toEqual([]);
   expect(refusal).toMatch(/data on m1, m2,.*undo-a-change.*lose-the-quorum.*--replace-data/);
-  expect(overview.join('\n')).toMatch(
-    /revision 30[\s\S]*m1 .* is healthy, and has data of revision 40[\s\S]*m3 .* has no data/,
-  );
+  expect(overview.join('\n')).toMatch(/m1 .* is healthy, and has data of revision 40[\s\S]*m3 .* has no data/);
 });
 
 it('needs no confirmation on reinstalled machines, and gives them their files before the data', () => {
@@ -96,13 +108,22 @@ it('needs no confirmation on reinstalled machines, and gives them their files be
     expect.stringContaining('send'),
     expect.stringContaining('in place'),
   ]);
-  expect(wayBack).toEqual([]);
+  expect(wayBack).toBeUndefined();
 });
 
 it.each<[string, (w: World) => unknown, Case, string]>([
   ['a mount point', () => {}, { properties: { m2: ['mount-point'] } }, 'is a mount point'],
   ['a disk that is not mounted', () => {}, { properties: { m2: ['broken-link'] } }, 'Mount its disk'],
   ["another user's directory", () => {}, { properties: { m2: ['other-owner'] } }, 'does not belong'],
+  ['a disk inside the data directory', () => {}, { properties: { m2: ['inner-mount'] } }, 'mounted inside /data'],
+  ['a full disk of the log', () => {}, { logFreeBytes: 1000 }, 'beside /log'],
+  [
+    'a time ago with --replace-data',
+    () => {},
+    { options: { isPointMoving: true } },
+    'run `restore --at 30@1.2 --replace-data`',
+  ],
+  ['a name that the folder lacks', () => {}, { options: { without: ['m7'] } }, 'has no m7'],
   ['a full disk', () => {}, { freeBytes: 2 ** 30 }, 'Free some space'],
   ['data without authentication', () => {}, { record: { isAuthEnabled: false } }, '--allow-no-auth'],
   ['a revision that a member has reached', () => {}, { record: { revision: 40 } }, 'has passed the revision'],
@@ -181,11 +202,9 @@ it('accepts a new setting once it has been copied, and warns if the data exceeds
 it('prints a way back that starts the old cluster if a majority of it is left, and names the clients', () => {
   const w = world();
   w.unreachable.add('m3');
-  expect(restore(w, { options: { without: ['m3'] } }).wayBack.slice(-3)).toEqual([
-    '  cluster deploy --start m1,m2,backup',
-    expect.stringContaining('still lists m3'),
-    expect.stringContaining('restart all clients'),
-  ]);
+  expect(restore(w, { options: { without: ['m3'] } }).wayBack).toMatch(
+    /DISCARDS EVERY WRITE[\s\S]*deploy --dir . --start m1,m2,backup\n.*still lists m3.*\n.*restart all clients/,
+  );
 });
 
 it('drops read replicas, learners and the members of --without, and stops those that it reaches', () => {
@@ -195,14 +214,14 @@ it('drops read replicas, learners and the members of --without, and stops those 
   w.folder.m5!['config.yml'] += 'read-replica: true\n';
   const { lines, warning, wayBack } = restore(w, { options: { without: ['m3'] } });
   expect(lines.filter((line) => /m[345]/.test(line))).toEqual([
-    ...['m4: stop, and disable', 'm5: stop, and disable', 'm4: rename its data aside', 'm5: rename its data aside'],
+    ...['m4: stop, and disable', 'm5: stop, and disable', 'm4: rename /data aside', 'm5: rename /data aside'],
     ...['take m3 out of the folder', 'take m4 out of the folder', 'take m5 out of the folder'],
   ]);
   expect(lines).toContain('start m1, m2');
   expect(warning).toMatch(
     /m3 is left out.*stay off.*cluster add m3=HOST.*\nm4 is left out of the cluster and the folder. To add/,
   );
-  expect(wayBack.join()).toContain('lose-the-quorum.md');
+  expect(wayBack).toContain('lose-the-quorum.md');
 });
 
 it.each<[string, (w: World) => unknown, Case, string]>([
@@ -214,12 +233,94 @@ it.each<[string, (w: World) => unknown, Case, string]>([
     '--package',
   ],
   ['the restored data lacks its user', () => {}, { record: { hasBackupUser: false } }, 'cert issue NAME'],
-])('restores without the backup, and warns, if %s', (_, change, given, remedy) => {
+])('restores without the backup, and says so, if %s', (_, change, given, remedy) => {
   const w = world();
   change(w);
-  const { lines, warning } = restore(w, given);
+  const { lines, warning, left } = restore(w, given);
   expect(lines.at(-1)).toContain('compare');
-  expect(warning).toContain(remedy);
+  expect(w.unreachable.has('backup') ? warning : left.join()).toContain(remedy);
+});
+
+describe('a folder that is older than the cluster', () => {
+  const [CLIENT, PEER] = ['https://10.0.0.4:2379', 'https://10.0.0.4:2380'];
+  const writer = { peerUrls: ['https://10.0.0.1:2380', PEER], time: 'e', isForRecipient: true };
+  const shown: [string, (w: World) => unknown, Partial<Found>][] = [
+    [
+      "the backup's machine",
+      ({ machines: { backup } }) => {
+        backup.files[BACKUP_VARIABLES] = `ETCDCTL_ENDPOINTS=https://10.0.0.1:2379,${CLIENT}\n`;
+        backup.record!.deployment = 'd2';
+      },
+      {},
+    ],
+    [
+      "a member's machine",
+      ({ machines: { m2 } }) => {
+        m2.files['config.yml'] += `initial-cluster: "m2=https://10.0.0.2:2380,m4=${PEER}"\n`;
+        m2.record!.deployment = 'd2';
+      },
+      {},
+    ],
+    ["the backup's newest snapshot", () => {}, { writer }],
+  ];
+
+  it.each(shown)('is refused if %s shows it, until the other members are named and off', (_, show, found) => {
+    const w = world();
+    w.cluster = undefined;
+    show(w);
+    expect(restore(w, { found, options: { overwrites: true } }).refusal).toMatch(
+      /folder lacks.*add --without 10.0.0.4$/,
+    );
+    const options = { overwrites: true, without: ['10.0.0.4'] };
+    expect(restore(w, { found, options }).refusal).toBe('');
+    const openUrls = new Set([CLIENT, PEER]);
+    expect(restore(w, { found: { ...found, openUrls }, options }).refusal).toContain('they accept connections');
+  });
+
+  it("is refused if the backup's machine has other files of a later deployment", () => {
+    const w = world();
+    w.machines.backup.record!.deployment = 'd2';
+    expect(restore(w).refusal).toBe('');
+    w.machines.backup.files['client.crt'] = 'renewed';
+    expect(restore(w).firstRefusal).toContain('latest copy of the folder');
+  });
+
+  it('is not assumed for a snapshot from before its last deployment', () => {
+    expect(restore(world(), { found: { writer: { ...writer, time: 'c' } } }).refusal).toBe('');
+  });
+});
+
+it('refuses to leave a majority behind that still runs', () => {
+  const w = world();
+  for (const name of ['m2', 'm3']) w.unreachable.add(name);
+  const given = (...open: number[]) => ({
+    options: { without: ['m2', 'm3'] },
+    found: { openUrls: new Set(open.map((i) => `https://10.0.0.${i}:2380`)) },
+  });
+  expect(restore(w, given(2, 3)).refusal).toContain('would keep their quorum');
+  expect(restore(w, given(3)).refusal).toBe('');
+});
+
+describe('a drill', () => {
+  const writer = { peerUrls: ['https://10.9.9.1:2380'], time: 'e', destination: 's3://live', isForRecipient: false };
+
+  it("only reads another cluster's backup, even with --overwrite", () => {
+    const w = world();
+    Object.assign(w.machines.backup.files, {
+      'ca.crt': pemOf(otherCa),
+      [BACKUP_VARIABLES]: 'ETCDCTL_ENDPOINTS=https://10.9.9.1:2379',
+    });
+    const plan = restore(w, { options: { overwrites: true }, found: { writer } });
+    expect(plan).toMatchObject({ refusal: '', left: [], warning: expect.stringContaining('only read') });
+    expect(plan.lines.filter((line) => line.startsWith('backup'))).toEqual([]);
+  });
+
+  it("starts no second backup in another cluster's bucket", () => {
+    expect(restore(world(), { found: { writer } }).refusal).toMatch(
+      /s3:..live is the backup of another cluster.*--from/,
+    );
+    expect(restore(world(), { found: { writer: { ...writer, destination: undefined } } }).refusal).toBe('');
+  });
 });
 
 it('begins above every revision that is known to have been used', () => {
@@ -252,7 +353,7 @@ describe('runs that are interrupted, with reboots in between', () => {
           expect(plan.refusal).toBe('');
           for (const step of plan.steps.slice(0, steps)) {
             const name = 'service' in step ? step.service.name : '';
-            if (step.kind === 'stage') stage = step.stage;
+            if (step.kind === 'stage') stage = step.progress.stage as typeof stage;
             if (step.kind === 'send') properties[name] = ['staged'];
             if (step.kind === 'stop') {
               expect(members.map((_, j) => properties[`m${j + 1}`])).not.toContain(undefined);

@@ -5,15 +5,14 @@ import { type AddressInfo, connect, createServer } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { routeOf } from '../../src/certificates/routes.js';
-import type { Invocation } from '../../src/command-line/command.js';
+import { openTunnel } from '../../src/commands/tunnel.js';
 import type { Service } from '../../src/deploy/plan/model.js';
 import { installPackage } from '../../src/deploy/remote/machine.js';
 import { relay } from '../../src/deploy/remote/relay.js';
 import { CHUNK_BYTES, RemoteShell } from '../../src/deploy/remote/remote-shell.js';
 import serveScript from '../../src/deploy/remote/scripts/serve.sh?raw';
 import { UnreachableError } from '../../src/deploy/remote/ssh.js';
-import { connect as connectTo } from '../../src/deploy/run/machines.js';
-import { openTunnel } from '../../src/deploy/run/tunnel.js';
+import { openSite } from '../../src/deploy/run/site.js';
 import { Workbench } from '../certificates/workbench.js';
 
 const canUnshare = spawnSync('unshare', ['--map-root-user', '--mount', 'true']).status === 0;
@@ -85,7 +84,7 @@ describe.skipIf(!canUnshare)('a remote shell', () => {
     const askSecret = vi.fn(async () => 'secret');
     const host = { stdin: { askSecret }, stdout: { write() {}, flushed() {} }, stderr: { write() {} } };
     const services = ['m1', 'm2', 'm3'].map((machine) => ({ machine }) as Service);
-    await using machines = await connectTo({ host, flags: { text: () => '' } } as unknown as Invocation, services);
+    await using machines = await openSite(host as never, undefined as never, services, { sshUser: '' } as never);
     expect([machines.shells.size, askSecret.mock.calls.length]).toEqual([3, 1]);
   });
 

@@ -116,10 +116,18 @@ export function inputsOf(w: World) {
       record: record && { ...record, files: Object.fromEntries(byPath(name, record.files, (text) => [hashOf(text)])) },
     },
   ]);
-  const members = w.numbers.map((i) => ({ name: `m${i}`, peerUrl: peerUrl(i), clientUrl: '' }));
+  const members = w.numbers.map((i) => ({ name: `m${i}`, peerUrl: peerUrl(i), clientUrl: `https://10.0.0.${i}:2379` }));
   const ready = new Set(reached.filter(([, { isReady }]) => isReady).map(([name]) => name));
   return {
-    wanted: { members, services, backupUser: 'backup', authorities: ca, deployments: ['d1'], command: String },
+    wanted: {
+      path: 'cluster',
+      members,
+      services,
+      backupUser: 'backup',
+      authorities: ca,
+      deployments: ['d1'],
+      command: String,
+    },
     found: { facts: new Map(facts), ready, cluster: w.cluster, usage: w.usage },
   };
 }

@@ -10,8 +10,8 @@ import { ClusterFolder } from '../../src/cluster-folder/cluster-folder.js';
 import { type Invocation, nameOf } from '../../src/command-line/command.js';
 import { Flags } from '../../src/command-line/flag.js';
 import { clusterCommand } from '../../src/commands/cluster/definition.js';
+import { openSource } from '../../src/commands/cluster/restore-source.js';
 import { readWanted } from '../../src/deploy/folder/wanted.js';
-import { openSource } from '../../src/deploy/run/restore-source.js';
 import { get } from '../../src/session/http.js';
 import { S3Mock } from '../backup/s3-mock.js';
 import { Workbench } from '../certificates/workbench.js';
@@ -153,9 +153,18 @@ it("cluster restore reads a bucket with the folder's variables, and not with the
   const folder = await ClusterFolder.open(bench.at('s3'));
   const flags = new Flags(clusterCommand.commands!.find((each) => nameOf(each) === 'restore')!.flags!);
   flags.setDefault('at', 'latest');
-  const options = { folder, wanted: await readWanted(folder), shell: undefined, work: bench.path, point: undefined };
+  const options = {
+    folder,
+    wanted: await readWanted(folder),
+    shell: undefined,
+    work: bench.path,
+    point: undefined,
+    needsWriter: true,
+  };
   await using source = await openSource({ flags } as Invocation, options);
   expect(source.title).toMatch(/^revision \d+ .* in s3:\/\/backups/);
+  expect(source.writer).toMatchObject({ destination: 's3://backups', isForRecipient: false });
+  expect(source.writer.peerUrls).toHaveLength(3);
 });
 
 it('cluster sync prevents a second bootstrap, even if the addresses have not changed', async () => {

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { canCreateMachines } from '../../src/guides/machines.js';
 import { Runbook } from './alert-rig.js';
 import { DeployedMachines } from './deployed-machines.js';
@@ -8,12 +8,12 @@ const GREETING = 'kontikictl get greeting --print-value-only';
 
 describe.skipIf(!canCreateMachines())("cluster restore without the folder's backup", () => {
   let rig: DeployedMachines;
-  beforeAll(async () => {
+  beforeEach(async () => {
     rig = await DeployedMachines.create();
     await rig.run('kontikictl cluster init m1=10.0.0.1 m2=10.0.0.2 m3=10.0.0.3 --backup-machine 10.0.0.9');
     await rig.run('kontikictl cluster deploy --package kontiki_1_all.deb && . cluster/admin/env');
   });
-  afterAll(() => rig[Symbol.asyncDispose]());
+  afterEach(() => rig[Symbol.asyncDispose]());
 
   it("follows the advice to use a copy of the backup when the backup's machine is lost", async () => {
     const directory = '../machines/10.0.0.9/var/lib/kontiki-backup';

@@ -8,6 +8,30 @@ import { Sandbox } from '../../src/guides/sandbox.js';
 
 export const MACHINES = ['10.0.0.1', '10.0.0.2', '10.0.0.3', '10.0.0.9'];
 
+/** Kills each run when it has finished one step, until a run ends by itself. Steps that a run repeats do not count. */
+const INTERRUPTED = `declare -A killed_at
+interrupted() {
+  for run in $(seq \${runs:-40}); do
+    rm -f progress; mkfifo progress
+    "$@" > progress 2>&1 &
+    local pid=$! line
+    while IFS= read -r line; do
+      echo "$line"
+      [[ $line =~ ^\\[([0-9]+)/([0-9]+)\\]\\ (.*) ]] && ((BASH_REMATCH[1] > 1)) || continue
+      local place="$((BASH_REMATCH[2] - BASH_REMATCH[1])) \${BASH_REMATCH[3]}"
+      [ -n "\${killed_at[$place]:-}" ] || { killed_at[$place]=1; kill -KILL $pid; break; }
+    done < progress
+    wait $pid; local code=$?
+    [ $code = 137 ] || return $code
+  done
+  return 99
+}`;
+
+/** Writes through all members until the file `stop` exists, and records each result. */
+export const WRITER = `rm -f stop; : > written
+(i=0; until [ -e stop ]; do i=$((i + 1)); kontikictl put load/$i x > /dev/null 2>&1 && echo load/$i >> written; sleep 1; done) &
+writer=$!`;
+
 /** An operator's shell, with the four machines of the guides. */
 export class DeployedMachines {
   #sandbox!: Sandbox;
@@ -17,6 +41,7 @@ export class DeployedMachines {
     const rig = new DeployedMachines();
     rig.#sandbox = await Sandbox.create(`<!-- machines ${MACHINES.join(' ')} -->`, findPrograms());
     rig.#session = new GuideSession(rig.#sandbox, { timeoutMs: 900_000 });
+    await rig.run(INTERRUPTED);
     return rig;
   }
 

@@ -22,13 +22,14 @@ kontikictl get greeting | grep hello`;
 
 /** For each guide, the commands that run before a piece of its text. */
 const BEFORE: Readonly<Record<string, Readonly<Record<string, string>>>> = {
-  'lose-a-member.md': { '## Check': BECOMES_VOTER },
   'damaged-member.md': {
     'A running member reports corruption': `${FUNCTIONS}\neventually reports_corruption 3`,
     '## The database is damaged': BECOMES_VOTER,
   },
   'back-up-and-restore.md': {
     '`backup list` prints': UPDATE_BACKUP,
+    'If the backup is in another directory':
+      'ssh 10.0.0.4 systemctl stop kontikid; kontikictl cluster deploy | grep "Nothing to do"',
     'First [fetch the backup]': UPDATE_BACKUP,
     'Name a revision, a time': UPDATE_BACKUP,
     'If an address is new': RESTORE_AGAIN,

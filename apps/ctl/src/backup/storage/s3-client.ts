@@ -73,6 +73,14 @@ export async function createS3Client(settings: S3Settings): Promise<S3Sender> {
   return { send } as S3Sender;
 }
 
+/** Makes later clients use the keys and the endpoint of a backup service. Its proxies and files are another machine's. */
+export function useServiceVariables(variables: Readonly<Record<string, string>>): void {
+  if ('AWS_ACCESS_KEY_ID' in variables)
+    for (const name of ['AWS_PROFILE', 'AWS_SESSION_TOKEN']) delete process.env[name];
+  for (const [name, value] of Object.entries(variables))
+    if (name.startsWith('AWS_') && !/_(?:FILE|BUNDLE)$/.test(name)) process.env[name] = value;
+}
+
 const profileName = (): string => process.env['AWS_PROFILE'] || 'default';
 
 async function readFiles({ usesMetadataService }: S3Settings): Promise<Files> {

@@ -7,13 +7,13 @@ import { CONNECTION_FLAGS, refuseFlags, spanOf, usagesOf } from '../../administr
 import { ClusterFolder } from '../../cluster-folder/cluster-folder.js';
 import { type Invocation, inheritedFlags, type Run } from '../../command-line/command.js';
 import { applyEnvironment } from '../../command-line/environment.js';
-import { openTunnel } from '../../deploy/run/tunnel.js';
 import { isInside } from '../../files/is-inside.js';
 import { parseHost } from '../../formats/member-address.js';
 import { badArguments, Exit, ExitCode } from '../../process/exit.js';
 import { Log } from '../../process/log.js';
 import { endpointsOf } from '../../session/discovery.js';
 import { credentialsOf, limitsOf, readTls, tlsFlagsOf } from '../../session/settings.js';
+import { openTunnel } from '../tunnel.js';
 
 export const check: Run = async (invocation) => {
   const { args, flags, host } = invocation;

@@ -2,7 +2,7 @@ import { addMember } from '../../administration/add-member.js';
 import { openFolder } from '../../administration/administrator.js';
 import { startCommand } from '../../cluster-folder/folder-files.js';
 import type { Run } from '../../command-line/command.js';
-import { checkNoRestore } from '../../deploy/folder/restore-record.js';
+import { checkFinished } from '../../deploy/folder/progress-files.js';
 import { parseMember } from '../../formats/member-address.js';
 import { contextOf } from '../folder-context.js';
 
@@ -11,10 +11,10 @@ export const add: Run = async (invocation) => {
   const member = parseMember(args[0]!);
   const { name } = member;
   await using folder = await openFolder(invocation);
-  await checkNoRestore(folder);
+  await checkFinished(folder);
   const { id, isDeployed, notes } = await addMember(contextOf(invocation, folder), member);
   const start = isDeployed
-    ? `To start it, run this with the package that the others have: ${folder.command('cluster deploy --package FILE')}`
+    ? `To start it and wait for its promotion, run this with the package that the others have: ${folder.command('cluster deploy --package FILE')}`
     : `Copy its folder, and start the member beside the folder:\n   ${folder.at(name)} to ${member.hosts[0]}: ${startCommand(name)}`;
   host.stdout.write(`Added ${name} as a learner. ${start}
 Kontiki promotes it when it has kept up for a minute. With etcd: kontikictl member promote ${id.toString(16)}

@@ -42,7 +42,8 @@ const BACKUP_FLAGS: readonly Flag[] = [
 const DEPLOY = `
 Logs in to each machine with the system's ssh, as root or as a user with sudo. It inspects all machines and prints its
 plan. Then it installs the package, copies files, starts a new cluster or member, enables authentication, and starts
-and verifies the backup. Members restart one at a time, and only while the others keep a quorum.
+and verifies the backup. Members restart one at a time, and only while the others keep a quorum. It returns when a new
+member has been promoted to a voter.
 
 It never deletes or moves data, changes the membership, or creates the cluster a second time. If it is interrupted, run
 it again. The exit code is 1 if a machine or a member is left that does not match the folder.
@@ -88,14 +89,28 @@ const RESTORE = `
 Replaces the data of all members with a point of the folder's backup, or with a snapshot. All writes after that point
 are discarded. The data is restored and verified on this machine, before any member is stopped.
 
-It deletes nothing: old data is renamed aside, and the command prints how to return to it. If it is interrupted, run it
-again with the same flags. The exit code is 0 if all members serve the restored data.
+It deletes nothing: old data is renamed aside, and a script in the folder returns to it. If it is interrupted, run it
+again with the same flags. The exit code is 0 if all members serve the restored data, and the backup runs.
 `;
-const RESTORE_EXAMPLES = `  # Return to the state of 15 minutes ago
-  kontikictl cluster restore --at 15m --replace-data
+const RESTORE_EXAMPLES = `  # Show the state of 15 minutes ago, and the command that returns to it
+  kontikictl cluster restore --at 15m
 
   # After the loss of all machines, which have been reinstalled
   kontikictl cluster restore --at latest --identity-file backup.key --package kontiki.deb`;
+const RECOVER = `
+Brings a cluster that has lost its quorum back from the surviving member with the most recent log. That member then
+serves alone, with a raised revision, and the others are taken out of the cluster and the folder. Writes that only the
+lost members had are gone.
+
+It refuses if the cluster has a leader, or only needs a restart. It deletes nothing, and keeps a copy of the survivor's
+data. If it is interrupted, run it again.
+`;
+const WITHOUT: Flag = { name: 'without', type: 'strings', usage: 'members whose machines are gone, and stay off' };
+const RECOVER_FLAGS: readonly Flag[] = [
+  WITHOUT,
+  { name: 'allow-lost-writes', type: 'bool', usage: 'recover although the backup has later writes than the survivor' },
+  { name: 'give-up', type: 'bool', usage: 'abandon an unfinished recovery' },
+];
 const RESTORE_FLAGS: readonly Flag[] = [
   { name: 'at', type: 'string', usage: 'revision, time (2026-12-20T17:30:00Z), time ago (10m, 2d), or latest' },
   {
@@ -107,7 +122,7 @@ const RESTORE_FLAGS: readonly Flag[] = [
   { name: 'skip-hash-check', type: 'bool', usage: "accept a snapshot without a checksum, such as a member's database" },
   { ...IDENTITY_FILE, usage: 'age secret key file (default: backup.key in the folder)' },
   { name: 'replace-data', type: 'bool', usage: 'restore although members have data' },
-  { name: 'without', type: 'strings', usage: 'members to drop from the cluster, because their machines are gone' },
+  WITHOUT,
   { name: 'allow-no-auth', type: 'bool', usage: 'restore data in which authentication is disabled' },
   { name: 'give-up', type: 'bool', usage: 'abandon an unfinished restore, and print what the members have' },
   CHAIN,
@@ -198,6 +213,16 @@ export const clusterCommand: Command = {
       examples: RESTORE_EXAMPLES,
       flags: [DIR, ...RESTORE_FLAGS, PACKAGE, ALLOW_DOWNGRADE, OVERWRITE, DRY_RUN, SSH_USER, WAIT],
       load: async () => explained((await import('./restore.js')).restore),
+    },
+    {
+      use: 'recover [--without name,...]',
+      summary: 'Brings a cluster without a quorum back from a surviving member, over SSH',
+      description: RECOVER,
+      examples: 'kontikictl cluster recover --without m2,m3',
+      flags: [DIR, ...RECOVER_FLAGS, PACKAGE, ALLOW_DOWNGRADE, OVERWRITE, DRY_RUN, SSH_USER, WAIT],
+      check: (args) =>
+        args.length === 0 ? undefined : 'it chooses the survivor itself: name lost members as in --without m2,m3',
+      load: async () => explained((await import('./recover.js')).recover),
     },
   ],
 };

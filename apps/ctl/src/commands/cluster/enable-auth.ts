@@ -1,7 +1,7 @@
 import { Administrator, openFolder } from '../../administration/administrator.js';
 import { enableAuthentication } from '../../administration/enable-authentication.js';
 import type { Run } from '../../command-line/command.js';
-import { openTunnel } from '../../deploy/run/tunnel.js';
+import { openTunnel } from '../tunnel.js';
 
 /** The members may have been started a moment ago. */
 const START_MS = 30_000;

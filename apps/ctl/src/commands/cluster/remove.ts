@@ -1,21 +1,35 @@
-import { folderPathOf } from '../../administration/administrator.js';
 import { checkAdminExpiry } from '../../cluster-folder/admin-expiry.js';
-import { ClusterFolder } from '../../cluster-folder/cluster-folder.js';
+import { DEPLOY_FILE, DEPLOYMENTS_FILE } from '../../cluster-folder/names.js';
 import type { Run } from '../../command-line/command.js';
-import { checkNoRestore } from '../../deploy/folder/restore-record.js';
-import { isDeployed, runRemoval } from '../../deploy/run/remove.js';
+import { wasDropped } from '../../deploy/folder/drop-member.js';
+import { checkFinished } from '../../deploy/folder/progress-files.js';
+import { readWanted, withoutServices } from '../../deploy/folder/wanted.js';
+import { runRemoval } from '../../deploy/run/remove.js';
+import { openSite } from '../../deploy/run/site.js';
+import { membersOf } from '../../deploy/run/survey.js';
+import { DRY_RUN_NOTE, openFolderOf, siteOptionsOf } from './site.js';
 
 export const remove: Run = async (invocation) => {
   const { args, flags, host } = invocation;
-  const [name, path] = [args[0]!, folderPathOf(invocation)];
-  await using folder = await (flags.isOn('dry-run') ? ClusterFolder.open(path) : ClusterFolder.openToChange(path));
-  flags.setDefault('ssh-user', folder.state.ssh?.user ?? '');
-  await checkNoRestore(folder);
+  const name = args[0]!;
+  await using folder = await openFolderOf(invocation);
+  await checkFinished(folder);
   await checkAdminExpiry(folder);
-  const { left } = await runRemoval(invocation, folder, name);
-  if (left !== undefined) host.stderr.write(`Warning: ${left}.\n`);
-  if (flags.isOn('dry-run')) return host.stdout.write('Nothing was changed, because of --dry-run.\n');
-  const update = isDeployed(folder)
+  const names = folder.state.members.map((each) => each.name);
+  const isKnown = names.includes(name) || folder.has(name, 'member.crt');
+  if (!isKnown && !(await wasDropped(folder, name))) {
+    throw new Error(
+      `the folder has no member ${name}: name one of ${names.join(', ')}, or run \`${folder.command('cluster sync')}\``,
+    );
+  }
+  // If `cluster deploy` does not manage the machines, `ssh` is not used.
+  const isDeployed = [DEPLOY_FILE, DEPLOYMENTS_FILE].some((file) => folder.has(file));
+  const wanted = isDeployed ? await readWanted(folder) : withoutServices(folder);
+  const options = await siteOptionsOf(flags, folder.state.ssh?.user);
+  await using site = await openSite(host, folder, membersOf(wanted.services), options);
+  await runRemoval(site, wanted, name);
+  if (site.isDryRun) return host.stdout.write(`${DRY_RUN_NOTE}\n`);
+  const update = isDeployed
     ? ` In any case, run \`${folder.command('cluster deploy')}\`, which also updates the backup.`
     : '';
   host.stdout.write(

@@ -1,49 +1,78 @@
-import { folderPathOf } from '../../administration/administrator.js';
 import { refuseFlags } from '../../administration/flag-values.js';
 import { pointOf } from '../../backup/locations/open.js';
+import { isRelativePoint } from '../../backup/read/point.js';
 import { checkAdminExpiry } from '../../cluster-folder/admin-expiry.js';
-import { ClusterFolder } from '../../cluster-folder/cluster-folder.js';
+import type { ClusterFolder } from '../../cluster-folder/cluster-folder.js';
 import { BACKUP } from '../../cluster-folder/names.js';
 import type { Invocation, Run } from '../../command-line/command.js';
-import { readRestoreRecord, removeRestoreRecord, unfinishedRestore } from '../../deploy/folder/restore-record.js';
-import { readPackage, readWanted } from '../../deploy/folder/wanted.js';
-import type { RestoreOptions, RestoreRecord } from '../../deploy/plan/restore-model.js';
+import type { Flags } from '../../command-line/flag.js';
+import { checkFinished, readProgress, removeProgress, unfinishedError } from '../../deploy/folder/progress-files.js';
+import type { RestoreRecord } from '../../deploy/plan/progress.js';
 import { samePointFlags } from '../../deploy/plan/restore-refusals.js';
+import { DISCARDS } from '../../deploy/plan/way-back.js';
 import { runRestore } from '../../deploy/run/restore.js';
-import { requestOf } from '../../deploy/run/restore-source.js';
+import { openSite } from '../../deploy/run/site.js';
 import { badArguments } from '../../process/exit.js';
-import { checkBackupFlags } from './backup-flags.js';
+import { openSource, requestOf } from './restore-source.js';
+import {
+  checkBackupRuns,
+  commandLine,
+  DRY_RUN_NOTE,
+  openFolderOf,
+  readCheckedFolder,
+  replacementsOf,
+  siteOptionsOf,
+} from './site.js';
 
 export const restore: Run = async (invocation) => {
   const { flags, host } = invocation;
-  const given = optionsOf(invocation);
-  const path = folderPathOf(invocation);
-  await using folder = await (flags.isOn('dry-run') ? ClusterFolder.open(path) : ClusterFolder.openToChange(path));
-  flags.setDefault('ssh-user', folder.state.ssh?.user ?? '');
-  const options = { ...given, sshUser: flags.text('ssh-user') };
-  const earlier = await readRestoreRecord(folder);
+  const say = (lines: readonly string[]): void => host.stdout.write(`${lines.join('\n')}\n`);
+  checkFlags(flags);
+  const replacements = replacementsOf(flags);
+  await using folder = await openFolderOf(invocation);
+  const earlier = await readProgress(folder, 'restore');
   if (flags.isOn('give-up')) {
-    if (earlier === undefined) return host.stdout.write('No restore is unfinished.\n');
-    host.stdout.write(`${afterGivingUp(folder, earlier).join('\n')}\n`);
-    return removeRestoreRecord(folder);
+    if (earlier === undefined) return say(['No restore is unfinished.']);
+    say(afterGivingUp(folder, earlier));
+    return removeProgress(folder, earlier);
   }
-  if (earlier !== undefined && earlier.request !== requestOf(flags)) throw unfinishedRestore(folder, earlier);
-  const names = folder.state.members.map(({ name }) => name);
-  const unknown = options.without.find((name) => !names.includes(name) && !earlier?.dropped.includes(name));
-  if (unknown !== undefined) throw badArguments(`the folder has no ${unknown}: name some of ${names.join(', ')}`);
+  const request = requestOf(flags);
+  if (earlier !== undefined && earlier.request !== request) throw unfinishedError(folder, earlier);
+  await checkFinished(folder, 'restore');
   await checkAdminExpiry(folder);
-  const wanted = await readWanted(folder);
-  if (wanted.backup !== undefined) checkBackupFlags(folder, wanted.backup.command);
-  const debian = flags.isSet('package') ? await readPackage(flags.text('package')) : undefined;
+  const wanted = await readCheckedFolder(folder);
+  const isPointMoving = earlier === undefined && flags.text('at') !== 'latest' && isRelativePoint(flags.text('at'));
+  const exactly = (point: string): string[] => wordsFor(invocation, isPointMoving ? point : undefined);
+  await using site = await openSite(host, folder, wanted.services, await siteOptionsOf(flags, folder.state.ssh?.user));
 
-  const { title, wayBack } = await runRestore(invocation, { folder, wanted, options, debian, earlier });
-  if (flags.isOn('dry-run')) return host.stdout.write('Nothing was changed, because of --dry-run.\n');
-  host.stdout.write(
-    `${[...wayBack, `All members serve ${title}. Keep a copy of ${path} in a safe place.`].join('\n')}\n`,
-  );
+  const { record, problems } = await runRestore(site, wanted, {
+    ...{ ...replacements, earlier, request, isPointMoving },
+    without: flags.list('without'),
+    replacesData: flags.isOn('replace-data'),
+    allowsNoAuth: flags.isOn('allow-no-auth'),
+    command: commandLine(host.words),
+    confirmation: (point) =>
+      commandLine([...exactly(point).filter((word) => !/^--replace-data\b/.test(word)), '--replace-data']),
+    temporaryDirectory: flags.text('temp-dir') || folder.path,
+    openSource: (options) => openSource(invocation, options),
+  });
+  if (site.isDryRun) return say([`${DRY_RUN_NOTE} To restore, run \`${commandLine(exactly(record.point))}\`.`]);
+  say([...wayBackLines(record), `All members serve ${record.title}. Keep a copy of ${folder.path} in a safe place.`]);
+  checkBackupRuns('restore', problems);
 };
 
-function optionsOf({ flags }: Invocation): Omit<RestoreOptions, 'sshUser'> {
+/** The words of this run without `--dry-run`. @param point  replaces the value of `--at` */
+function wordsFor({ host }: Invocation, point: string | undefined): string[] {
+  const words = host.words.filter((word) => !/^--dry-run\b/.test(word));
+  if (point === undefined) return words;
+  return [...words.filter((word, i) => !/^--at(?:=|$)/.test(word) && words[i - 1] !== '--at'), '--at', point];
+}
+
+function wayBackLines({ wayBack }: RestoreRecord): readonly string[] {
+  return wayBack.length === 0 ? [] : [...wayBack, `That ${DISCARDS}.`];
+}
+
+function checkFlags(flags: Flags): void {
   if (flags.isOn('give-up')) {
     refuseFlags(
       flags,
@@ -59,18 +88,11 @@ function optionsOf({ flags }: Invocation): Omit<RestoreOptions, 'sshUser'> {
     throw badArguments(`--users-from must be before or after, not ${flags.text('users-from')}`);
   }
   if (!flags.isSet('snapshot')) refuseFlags(flags, ['skip-hash-check'], 'it belongs to --snapshot');
-  if (!flags.isSet('package')) refuseFlags(flags, ['allow-downgrade'], 'it belongs to --package');
-  return {
-    without: flags.list('without'),
-    replacesData: flags.isOn('replace-data'),
-    allowsNoAuth: flags.isOn('allow-no-auth'),
-    allowsDowngrade: flags.isOn('allow-downgrade'),
-    overwrites: flags.isOn('overwrite'),
-  };
 }
 
 function afterGivingUp(folder: ClusterFolder, record: RestoreRecord): readonly string[] {
-  const { stage, title, wayBack, id, hasBackupUser } = record;
+  const { stage, title, id, hasBackupUser } = record;
+  const wayBack = wayBackLines(record);
   const names = [...folder.state.members.map(({ name }) => name), ...(hasBackupUser ? [BACKUP] : [])];
   const deploy = folder.command(`cluster deploy --start ${names.join()}`);
   const states = {
@@ -80,9 +102,6 @@ function afterGivingUp(folder: ClusterFolder, record: RestoreRecord): readonly s
     exchanging: [
       'Some members may be stopped or have the restored data, so restore again, or return to the old data.',
       ...wayBack,
-      ...(wayBack.length > 0
-        ? ['Where a member still has its old data, `mv` finds no such directory, and changes nothing.']
-        : []),
     ],
     starting: [`All members have the restored data. To keep it, run \`${deploy}\`.`, ...wayBack],
   };

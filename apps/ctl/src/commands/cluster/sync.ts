@@ -1,6 +1,6 @@
 import { Administrator, openFolder } from '../../administration/administrator.js';
 import type { Run } from '../../command-line/command.js';
-import { openTunnel } from '../../deploy/run/tunnel.js';
+import { openTunnel } from '../tunnel.js';
 
 export const sync: Run = async (invocation) => {
   await using folder = await openFolder(invocation);

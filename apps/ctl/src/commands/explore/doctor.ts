@@ -1,11 +1,12 @@
 import { needsAction } from '@kontiki/diagnosis';
 import { tunnelHint } from '../../administration/administrator.js';
 import type { Run } from '../../command-line/command.js';
-import { folderOf, openTunnel } from '../../deploy/run/tunnel.js';
+import { folderOf } from '../../deploy/folder/containing-folder.js';
 import { examine } from '../../doctor/examine.js';
 import { diagnosisLines } from '../../printers/diagnosis-lines.js';
 import { badArguments, Exit, ExitCode } from '../../process/exit.js';
 import { explained } from '../folder-commands.js';
+import { openTunnel } from '../tunnel.js';
 import { readSettings } from '../with-session.js';
 
 const DEFAULT_TIMEOUT_MS = 6000;

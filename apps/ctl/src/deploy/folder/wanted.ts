@@ -10,7 +10,7 @@ import { decodeText } from '@kontiki/daemon/flags';
 import { commonNameOf, readCertificates } from '@kontiki/daemon/tls';
 import { lastDelivery } from '../../administration/delivery.js';
 import { isSameAuthority } from '../../certificates/chain.js';
-import type { ClusterFolder, Holder } from '../../cluster-folder/cluster-folder.js';
+import { type ClusterFolder, type Holder, withInitialCluster } from '../../cluster-folder/cluster-folder.js';
 import { readOwnCertificate } from '../../cluster-folder/holder-files.js';
 import { BACKUP, DEPLOY_FILE, DEPLOYMENTS_FILE } from '../../cluster-folder/names.js';
 import { configuredTexts } from '../../cluster-folder/shared-settings.js';
@@ -19,7 +19,9 @@ import { readEditedFile } from '../../files/edited-file.js';
 import { hostOf } from '../../formats/member-address.js';
 import { badArguments } from '../../process/exit.js';
 import { settingOf } from '../plan/member-config.js';
-import { BACKUP_HOME, BACKUP_VARIABLES, MEMBER_HOME, type Service, type Wanted } from '../plan/model.js';
+import { BACKUP_HOME, BACKUP_VARIABLES, type Facts, MEMBER_HOME, type Service, type Wanted } from '../plan/model.js';
+import { isOtherBackup, isOtherCluster } from '../plan/refusals.js';
+import type { Situation } from '../plan/situation.js';
 import {
   type BackupCommand,
   type BackupSettings,
@@ -41,11 +43,12 @@ export interface FolderContents extends Wanted {
 }
 
 /**
- * @param leaving  members that the backup must not connect to
+ * @param leaving  members that the files of the others must not list
  * @throws Error
  */
 export async function readWanted(folder: ClusterFolder, leaving: readonly string[] = []): Promise<FolderContents> {
   const { members } = folder.state;
+  const remaining = members.filter(({ name }) => !leaving.includes(name));
   const managed = members.filter(({ name }) => existsSync(folder.at(name)));
   const { texts, notes: ofMembers } = await configuredTexts(
     folder,
@@ -61,7 +64,8 @@ export async function readWanted(folder: ClusterFolder, leaving: readonly string
         `${twin.name} and ${name} are both on ${machine}, but a machine runs one member: start them as their README.txt says`,
       );
     }
-    const config = texts.get(name)!;
+    const isChanged = leaving.length > 0 && !leaving.includes(name);
+    const config = isChanged ? withInitialCluster(texts.get(name)!, remaining) : texts.get(name)!;
     const files = await readFiles(source, directory, (file) => !NOT_COPIED.test(file));
     const dataDirectory = posix.resolve(MEMBER_HOME, settingOf(config, 'data-dir') || `${name}.etcd`);
     services.push({
@@ -73,10 +77,9 @@ export async function readWanted(folder: ClusterFolder, leaving: readonly string
     });
   }
   const common = {
-    ...{ members, services, notes },
+    ...{ ...withoutServices(folder), services, notes },
     authorities: [...(await folder.authorities()).values()].map(([ca]) => ca!),
     deployments: await readDeployments(folder),
-    command: (words: string) => folder.command(words),
   };
   const settings = existsSync(folder.at(DEPLOY_FILE))
     ? await readWith(folder.at(DEPLOY_FILE), readDeploySettings, notes)
@@ -88,7 +91,7 @@ export async function readWanted(folder: ClusterFolder, leaving: readonly string
     settings.variables === '' ? {} : await readWith(resolve(folder.path, settings.variables), parseVariables, notes);
   const command = backupCommand(
     settings,
-    members.filter(({ name }) => !leaving.includes(name)).map(({ clientUrl }) => clientUrl),
+    remaining.map(({ clientUrl }) => clientUrl),
     storage,
   );
   const client = folder.holder(settings.client, 'client');
@@ -107,6 +110,40 @@ export async function readWanted(folder: ClusterFolder, leaving: readonly string
     dataDirectory: isBucket(settings.to) ? undefined : settings.to,
   });
   return { ...common, backup: { ...settings, command }, backupUser: certificate && commonNameOf(certificate) };
+}
+
+/** For a folder whose machines are not managed over SSH. */
+export function withoutServices(folder: ClusterFolder): FolderContents {
+  const { path, state } = folder;
+  const empty = { services: [], notes: [], authorities: [], deployments: [] };
+  return { ...empty, path, members: state.members, command: (words) => folder.command(words) };
+}
+
+/** If machines have no files that the folder does not know, the folder is as new as their deployments. */
+export function withDeploymentsOf(wanted: FolderContents, all: readonly Facts[]): FolderContents {
+  return { ...wanted, deployments: [...wanted.deployments, ...all.flatMap(({ record }) => record?.deployment ?? [])] };
+}
+
+/**
+ * What the machines should have once these members have left.
+ *
+ * @param checked  present if its machines have passed the check for an outdated folder
+ */
+export async function readRemaining(
+  folder: ClusterFolder,
+  leaving: readonly string[],
+  checked?: Situation,
+): Promise<FolderContents> {
+  const wanted = await readWanted(folder, leaving);
+  if (checked === undefined || checked.options.overwrites) return wanted;
+  const own = checked.targets.filter((target) => {
+    const { name, role } = target.service;
+    return !leaving.includes(name) && !(role === 'member' ? isOtherCluster : isOtherBackup)(target, checked);
+  });
+  return withDeploymentsOf(
+    wanted,
+    own.map(({ facts }) => facts),
+  );
 }
 
 async function readDeploySettings(text: string, warn: (sentence: string) => void): Promise<BackupSettings | undefined> {

@@ -1,23 +1,50 @@
 import { DEPLOY_FILE } from '../../cluster-folder/names.js';
+import type { ClusterFacts } from './model.js';
 import { isFirstStart, isRestartPending, requiresRestart, updateSteps } from './package-and-files.js';
-import type { Situation } from './situation.js';
-import type { Plan, Step } from './steps.js';
+import { isOtherBackup, refusalOfService } from './refusals.js';
+import { asStopped, type Situation } from './situation.js';
+import type { Outcome, Step } from './steps.js';
 
 const MIN_FREE_BYTES = 2 ** 20;
 /** Even a quiet cluster gets a restore point each minute. */
 const MAX_LAG_SECONDS = 300;
 
-/**
- * Updates and starts the backup service.
- *
- * @param earlier      the steps of the members, one of which may share its machine
- * @param createsUser  whether those steps enable authentication, and so create the backup's user
- */
-export function planBackup(situation: Situation, earlier: readonly Step[], createsUser: boolean): Partial<Plan> {
-  const [left, warnings]: [string[], string[]] = [[], []];
-  const { wanted, targets, members, cluster, options } = situation;
+/** Who may log in to the cluster, if that is known. */
+type Access = Pick<ClusterFacts, 'isAuthEnabled' | 'users'> | undefined;
+
+interface BackupOptions {
+  /** `new`: earlier steps enable authentication, and so create the backup's user. */
+  readonly access: Access | 'new';
+  /** Whether it is started or restarted in any case. */
+  readonly starts?: boolean;
+}
+
+/** After a restore or a recovery. Whatever keeps the backup from starting does not keep the members from serving. */
+export function planBackupOfNewHistory(situation: Situation, earlier: readonly Step[], access: Access): Outcome {
+  const { wanted, targets, unreachable } = situation;
   const target = targets.find(({ service }) => service.role === 'backup');
-  if (cluster?.isAuthEnabled === false && !createsUser) {
+  const machine = unreachable.find(({ role }) => role === 'backup')?.machine;
+  const later = `The cluster has no backup until you run \`${wanted.command('cluster deploy --start backup')}\``;
+  if (machine !== undefined)
+    return {
+      warnings: [`${later}: ${machine} is unreachable. If it is lost, name another backup-machine in ${DEPLOY_FILE}`],
+    };
+  if (target !== undefined && isOtherBackup(target, situation))
+    return {
+      warnings: [`${target.title} belongs to another cluster, so it is only read, and this cluster has no backup`],
+    };
+  const refusal = target && refusalOfService(target, situation);
+  if (refusal) return { left: [`${later}: ${target.title} ${refusal}`] };
+  return planBackup({ ...situation, targets: targets.map(asStopped) }, earlier, { access, starts: true });
+}
+
+/** Updates and starts the backup service. @param earlier  the steps of the members, one of which may share its machine */
+export function planBackup(situation: Situation, earlier: readonly Step[], { access, starts }: BackupOptions): Outcome {
+  const [left, warnings]: [string[], string[]] = [[], []];
+  const { wanted, targets, members, options } = situation;
+  const target = targets.find(({ service }) => service.role === 'backup');
+  const cluster = access === 'new' ? undefined : access;
+  if (cluster?.isAuthEnabled === false) {
     warnings.push(`Authentication is disabled. To enable it, run \`${wanted.command('cluster enable-auth')}\``);
   }
   if (!wanted.services.some(({ role }) => role === 'backup')) {
@@ -28,7 +55,7 @@ export function planBackup(situation: Situation, earlier: readonly Step[], creat
   if (target === undefined) return { warnings };
   const { service, facts, isRunning, title } = target;
   const user = wanted.backupUser;
-  if (user === undefined || (!createsUser && cluster?.isAuthEnabled === true && !cluster.users.includes(user))) {
+  if (user === undefined || (cluster?.isAuthEnabled === true && !cluster.users.includes(user))) {
     const cause = user === undefined ? `${service.source} has no certificate` : `its user ${user} has been deleted`;
     const issue = wanted.command('cert issue NAME --role root');
     left.push(
@@ -48,7 +75,7 @@ export function planBackup(situation: Situation, earlier: readonly Step[], creat
   const isFirst = isFirstStart(target);
   const isDue = isRunning
     ? requiresRestart([...earlier, ...steps], target) || isRestartPending(target) || facts.state === 'crashed'
-    : isFirst || options.start.includes(service.name);
+    : isFirst || starts || options.start?.includes(service.name);
   if (isDue) steps.push({ kind: 'start-backup', service, isFirst });
   else if (!isRunning) {
     // With a pending restart, it has failed instead of being stopped on purpose.
@@ -66,7 +93,7 @@ export function planBackup(situation: Situation, earlier: readonly Step[], creat
       `${title} has recorded nothing for ${minutes} minutes. Run \`journalctl --unit kontiki-backup\` there`,
     );
   }
-  if (isFirst && !createsUser) {
+  if (isFirst && access !== 'new') {
     warnings.push(`${title} is new. If an earlier backup was lost, its restore points are gone`);
   }
   return { steps, left, warnings };

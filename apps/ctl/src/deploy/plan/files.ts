@@ -43,7 +43,7 @@ export function needsRestart(service: Service, facts: Facts): boolean {
   const [configPath, caPath] = [configPathOf(service), `${service.directory}/ca.crt`];
   const [before, after] = [texts.get(configPath) ?? '', configOf(service)];
   // That setting has had its effect at the start.
-  const settings = differences(before, after).filter(({ key }) => key !== 'force-new-cluster');
+  const settings = differences(before, after).filter(({ key }) => !key.startsWith('force-new-cluster'));
   const trusted = certificatesIn(service.files.get(caPath)?.toString());
   return (
     settings.length > 0 ||

@@ -42,6 +42,20 @@ export function withoutBootstrap(config: string): string {
   return mayBootstrap(replaced) ? `${config.trimEnd()}\n${line}\n` : replaced;
 }
 
+export function withForce(config: string, bumpRevision: number): string {
+  return `${config.trimEnd()}\nforce-new-cluster: true\nforce-new-cluster-bump-amount: ${bumpRevision}\n`;
+}
+
+export function asVoter(config: string): string {
+  return config.replace(/^read-replica:.*\r?\n?/gm, '');
+}
+
+/** Those of the members that the folder had when it wrote the file. */
+export function peerUrlsIn(config: string): readonly string[] {
+  const pairs = settingOf(config, 'initial-cluster').split(',');
+  return pairs.map((pair) => pair.slice(pair.indexOf('=') + 1)).filter((url) => URL.canParse(url));
+}
+
 /** The settings that differ, except those that only a member without data reads. */
 export function differences(before: string, after: string): readonly Difference[] {
   const [old, present] = [parseSettings(before), parseSettings(after)];

@@ -1,11 +1,13 @@
-import type { Service } from './model.js';
+import { promotionDelayMsIn } from '../../cluster-folder/setting-values.js';
+import { isReadReplica } from './member-config.js';
+import { configOf, type Service } from './model.js';
 import { isRestartPending, requiresRestart, updateSteps } from './package-and-files.js';
 import { keepsQuorum } from './quorum.js';
 import type { Situation, Target } from './situation.js';
-import type { Plan, Step } from './steps.js';
+import type { Outcome, Step } from './steps.js';
 
 /** Starts the new and the named members of an existing cluster, and updates the others one at a time. */
-export function planMembers(situation: Situation): Plan {
+export function planMembers(situation: Situation): Outcome {
   const steps: Step[] = [];
   const [refusals, left, warnings]: [string[], string[], string[]] = [[], [], []];
   const { wanted, members, options, cluster } = situation;
@@ -13,12 +15,14 @@ export function planMembers(situation: Situation): Plan {
   const source = members.find(({ isReady, member }) => isReady && member?.isLearner === false);
   // Once a member has the package, the snapshot of the interrupted run is the better one.
   if (upgraded.length > 0 && upgraded.every(({ facts }) => facts.package!.change !== 'none')) {
-    if (source !== undefined) steps.push({ kind: 'snapshot', service: source.service });
+    const isRollback = upgraded.some(({ facts }) => facts.package!.change === 'downgrade');
+    const file = isRollback ? 'before-rollback.db' : 'before-upgrade.db';
+    if (source !== undefined) steps.push({ kind: 'snapshot', service: source.service, file });
     else warnings.push('No snapshot can be saved before the upgrade, because no member is ready');
   }
   const isNew = ({ member }: Target): boolean => member?.hasStarted === false;
   const starting = members.filter(
-    (each) => isNew(each) || (!each.isRunning && options.start.includes(each.service.name)),
+    (each) => isNew(each) || (!each.isRunning && options.start?.includes(each.service.name)),
   );
   for (const target of starting) steps.push(...updateSteps(situation, target, 'founded', steps));
   // One that is receiving its data would have to begin again.
@@ -55,6 +59,18 @@ export function planMembers(situation: Situation): Plan {
     warnings.push(`${name} has no subfolder, so it is not deployed, and does not count towards the quorum`);
   }
   return { refusals, steps, left, warnings };
+}
+
+/** The cluster takes one learner at a time, so the next `cluster add` needs this one promoted. */
+export function planPromotions({ members }: Situation, earlier: readonly Step[]): Outcome {
+  const started = earlier.flatMap((step) => (step.kind === 'start' ? [...step.services, ...step.awaited] : []));
+  const steps = members.flatMap(({ service, member, isReady }): Step[] => {
+    const [config, name] = [configOf(service), service.name];
+    const delayMs = promotionDelayMsIn(config);
+    const isDue = member?.isLearner && !isReadReplica(config) && delayMs > 0 && (isReady || started.includes(service));
+    return isDue ? [{ kind: 'await-promotion', name, id: member.id, delayMs }] : [];
+  });
+  return { steps };
 }
 
 function quorumRemedy({ wanted, members }: Situation, ready: ReadonlySet<string>): string {

@@ -1,5 +1,5 @@
 /*
- * What `cluster deploy` wants on each machine, and what it has found there.
+ * What the folder wants on each machine, and what a command has found there.
  */
 import { createHash } from 'node:crypto';
 import type { Chain } from '../../certificates/chain.js';
@@ -33,6 +33,8 @@ export interface Service {
 }
 
 export interface Wanted {
+  /** Of the folder. */
+  readonly path: string;
   /** All members of the folder, including those that have no subfolder and so no service. */
   readonly members: readonly MemberUrls[];
   readonly services: readonly Service[];
@@ -117,12 +119,16 @@ export interface Facts extends UnitState {
   readonly lagSeconds?: number | undefined;
 }
 
-/** How much of its limits a running member uses. */
+/** What the metrics of a running member show, such as how much of its limits it uses. */
 export interface Usage {
   readonly quota: { readonly usedBytes: number; readonly limitBytes: number };
   readonly memory: { readonly usedBytes: number; readonly limitBytes: number };
   /** The types of the cluster's active alarms. */
   readonly alarms: readonly string[];
+  readonly hasLeader: boolean;
+  readonly isLearner: boolean;
+  readonly revision: number | undefined;
+  readonly committedIndex: number | undefined;
 }
 
 /** What a cluster that has a quorum says about itself. */
@@ -141,24 +147,69 @@ export interface ClusterFacts {
   readonly users: readonly string[];
 }
 
+export interface DataDirectory {
+  /** Without links. */
+  readonly path: string;
+  readonly usedBytes: number;
+  /** Beside it. */
+  readonly freeBytes: number;
+  /** `staged`: the restored directory is beside it. */
+  readonly properties: ReadonlySet<
+    'no-parent' | 'broken-link' | 'staged' | 'mount-point' | 'inner-mount' | 'other-owner'
+  >;
+}
+
+/** The end of a member's log. A member that runs tells only its committed index, and may tell nothing. */
+export interface MemberLog {
+  readonly index?: number | undefined;
+  readonly term?: number;
+  readonly appliedIndex?: number;
+  /** Hexadecimal ids. */
+  readonly voters?: readonly string[];
+  /** Why the member cannot continue with its data. */
+  readonly problem?: string | undefined;
+  /** Whether the machine's programs are of a release without `cluster recover`. */
+  readonly isOld?: boolean;
+}
+
+/** The cluster that has written a snapshot, or the newest snapshot of a backup. */
+export interface Writer {
+  readonly peerUrls: readonly string[];
+  /** As in the id of a deployment; empty if it is unknown. */
+  readonly time: string;
+  /** Present if the data is where the folder's backup writes. */
+  readonly destination?: string | undefined;
+  /** Whether it is encrypted for a recipient of the folder. */
+  readonly isForRecipient: boolean;
+}
+
 export interface Found {
   /** By the name of the service. Those on unreachable machines are missing. */
   readonly facts: ReadonlyMap<string, Facts>;
   /** The names of the members that are ready. */
   readonly ready: ReadonlySet<string>;
   readonly cluster?: ClusterFacts | undefined;
-  /** By the name of the member. */
+  /** This and the next three are by the name of the member. Each command gathers only what it needs. */
   readonly usage?: ReadonlyMap<string, Usage>;
+  readonly directories?: ReadonlyMap<string, readonly DataDirectory[]>;
+  /** Of the members that could tell theirs. */
+  readonly revisions?: ReadonlyMap<string, number>;
+  readonly logs?: ReadonlyMap<string, MemberLog>;
+  /** Of the members that the command cannot stop, the addresses that accept connections. */
+  readonly openUrls?: ReadonlySet<string>;
+  readonly writer?: Writer | undefined;
+  /** The highest revision in the backup, and the last one of the history that it has recorded last. */
+  readonly backupRevisions?: { readonly highest: number; readonly latest: number } | undefined;
 }
 
 export interface DeployOptions {
   /** Copy to these services, and start nothing. */
   readonly filesOnly?: readonly string[] | undefined;
   /** Stopped services that are to be started. */
-  readonly start: readonly string[];
-  readonly allowsDowntime: boolean;
-  readonly allowsDowngrade: boolean;
-  readonly overwrites: boolean;
+  readonly start?: readonly string[];
+  readonly allowsDowntime?: boolean;
+  readonly allowsDowngrade?: boolean;
+  readonly overwrites?: boolean;
   /** For the commands that a refusal prints. */
   readonly sshUser?: string;
 }
@@ -174,6 +225,15 @@ export function configPathOf({ directory }: Service): string {
 /** A member's config.yml with the shared settings; empty for the backup. */
 export function configOf(service: Service): string {
   return service.files.get(configPathOf(service))?.toString() ?? '';
+}
+
+export function withConfig(service: Service, config: string): Service {
+  return { ...service, files: new Map([...service.files, [configPathOf(service), Buffer.from(config)]]) };
+}
+
+/** The client URLs in the backup's variables. */
+export function endpointsIn(variables = ''): readonly string[] {
+  return (/^ETCDCTL_ENDPOINTS="?([^"\n]*)/m.exec(variables)?.[1] ?? '').split(',').filter((url) => URL.canParse(url));
 }
 
 /** Whether the unit is stopped, and stays so after a reboot. */

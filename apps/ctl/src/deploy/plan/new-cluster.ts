@@ -1,10 +1,10 @@
 import { configPathOf } from './model.js';
 import { configureSteps, founded, updateSteps } from './package-and-files.js';
 import type { Situation } from './situation.js';
-import type { Plan, Step } from './steps.js';
+import type { Outcome, Step } from './steps.js';
 
 /** Starts all members for the first time, and then makes sure that none of them can create the cluster again. */
-export function planNewCluster(situation: Situation): Partial<Plan> {
+export function planNewCluster(situation: Situation): Outcome {
   const steps: Step[] = [];
   const { wanted, members } = situation;
   for (const target of members) steps.push(...updateSteps(situation, target, 'founding', steps));

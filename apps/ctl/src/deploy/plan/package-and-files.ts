@@ -6,12 +6,12 @@ import { mayBootstrap, withoutBootstrap } from './member-config.js';
 import {
   BACKUP_VARIABLES,
   configOf,
-  configPathOf,
   type DeployRecord,
   hashOf,
   type Pending,
   type Service,
   type Wanted,
+  withConfig,
 } from './model.js';
 import type { Situation, Target } from './situation.js';
 import type { Step } from './steps.js';
@@ -24,28 +24,31 @@ export function configureSteps(wanted: Wanted, isFounded: boolean): readonly Ste
   return services.length > 0 ? [{ kind: 'configure', services }] : [];
 }
 
-/**
- * Installs the package and copies the files, as far as they differ.
- *
- * @param earlier  the steps before these, which may have installed the package on that machine
- */
+/** @param earlier  the steps before these, which may have installed the package on that machine */
+export function installSteps(
+  { targets }: Situation,
+  { service, facts }: Target,
+  earlier: readonly Step[],
+): readonly Step[] {
+  const isInstalled = earlier.some((step) => step.kind === 'install' && step.service.machine === service.machine);
+  if (facts.package === undefined || facts.package.change === 'none' || isInstalled) return [];
+  const running = targets
+    .filter((each) => each.isRunning && each.service.machine === service.machine)
+    .map((each) => each.service);
+  return [{ kind: 'install', service, version: facts.package.version, running }];
+}
+
+/** Installs the package and copies the files, as far as they differ. */
 export function updateSteps(
   situation: Situation,
   target: Target,
   stage: DeployRecord['stage'],
   earlier: readonly Step[],
 ): readonly Step[] {
-  const { targets, options } = situation;
+  const { options } = situation;
   const { facts, isRunning, config } = target;
   const service = stage === 'founded' ? founded(target.service) : target.service;
-  const steps: Step[] = [];
-  const isInstalled = earlier.some((step) => step.kind === 'install' && step.service.machine === service.machine);
-  if (facts.package !== undefined && facts.package.change !== 'none' && !isInstalled) {
-    const running = targets
-      .filter((each) => each.isRunning && each.service.machine === service.machine)
-      .map((each) => each.service);
-    steps.push({ kind: 'install', service, version: facts.package.version, running });
-  }
+  const steps = [...installSteps(situation, target, earlier)];
   if (isRunning && !facts.isEnabled && options.filesOnly === undefined) steps.push({ kind: 'enable-unit', service });
   const files = changedFiles(service, facts);
   const { record } = facts;
@@ -85,8 +88,7 @@ export function requiresRestart(steps: readonly Step[], { service: { name }, fac
 /** The member as it is once the cluster exists. */
 export function founded(service: Service): Service {
   if (service.role !== 'member' || !mayBootstrap(configOf(service))) return service;
-  const config = Buffer.from(withoutBootstrap(configOf(service)));
-  return { ...service, files: new Map([...service.files, [configPathOf(service), config]]) };
+  return withConfig(service, withoutBootstrap(configOf(service)));
 }
 
 export function isRestartPending({ service, facts: { record, invocation }, isReady }: Target): boolean {

@@ -3,35 +3,50 @@
  * one that was interrupted.
  */
 import { planBackup } from './backup.js';
-import { planMembers } from './member-restarts.js';
+import { planMembers, planPromotions } from './member-restarts.js';
 import type { DeployOptions, Found, Wanted } from './model.js';
 import { planNewCluster } from './new-cluster.js';
 import { configureSteps, updateSteps } from './package-and-files.js';
 import { refusalsOf } from './refusals.js';
-import { situationOf } from './situation.js';
-import { joinPlans, type Plan, type Step } from './steps.js';
+import { type Situation, situationOf } from './situation.js';
+import { type Outcome, type Phase, type Plan, planPhases, type Step } from './steps.js';
+
+const isFull = ({ options }: Situation): boolean => options.filesOnly === undefined;
+
+const PHASES: readonly Phase<Situation>[] = [
+  { name: 'Check the machines', plan: (situation) => ({ refusals: refusalsOf(situation) }) },
+  { name: 'Prepare', plan: prepare },
+  { name: 'Copy the files', isDue: (each) => !isFull(each), plan: copyFiles },
+  { name: 'Create the cluster', isDue: (each) => isFull(each) && !each.isFounded, plan: planNewCluster },
+  { name: 'Update the members', isDue: (each) => isFull(each) && each.isFounded, plan: planMembers },
+  { name: 'Update the backup', isDue: isFull, plan: updateBackup },
+  { name: 'Wait for new voters', isDue: isFull, plan: planPromotions },
+];
 
 export function planDeployment(wanted: Wanted, found: Found, options: DeployOptions): Plan {
-  const situation = situationOf(wanted, found, options);
-  const refusals = refusalsOf(situation);
-  if (refusals.length > 0) return joinPlans({ refusals });
+  return planPhases(PHASES, situationOf(wanted, found, options));
+}
 
-  const { targets, members, unreachable, isFounded, cluster } = situation;
+function prepare({ wanted, targets, members, unreachable, isFounded, cluster }: Situation): Outcome {
   const left = unreachable.map(({ name, machine }) => `${name} was not deployed, because ${machine} is unreachable`);
   const steps = targets
     .filter(({ facts }) => facts.record === undefined && facts.hashes.size > 0)
     .map(({ service }): Step => ({ kind: 'adopt', service }));
   // Before any machine records the founding, which is the only sign that this step is still due.
-  const isInterrupted =
-    cluster?.isAuthEnabled === false && members.some(({ facts }) => facts.record?.stage === 'founding');
-  if (isInterrupted) steps.push({ kind: 'enable-auth' });
-  steps.push(...configureSteps(wanted, isFounded));
-  if (options.filesOnly !== undefined) {
-    for (const target of targets)
-      steps.push(...updateSteps(situation, target, isFounded ? 'founded' : 'copied', steps));
-    return joinPlans({ steps, left });
-  }
-  const ofMembers = joinPlans({ steps, left }, isFounded ? planMembers(situation) : planNewCluster(situation));
-  const plan = joinPlans(ofMembers, planBackup(situation, ofMembers.steps, !isFounded || isInterrupted));
-  return plan.refusals.length > 0 ? { ...plan, steps: [] } : plan;
+  if (cluster?.isAuthEnabled === false && members.some(({ facts }) => facts.record?.stage === 'founding'))
+    steps.push({ kind: 'enable-auth' });
+  return { steps: [...steps, ...configureSteps(wanted, isFounded)], left };
+}
+
+function copyFiles(situation: Situation): Outcome {
+  const steps: Step[] = [];
+  for (const target of situation.targets)
+    steps.push(...updateSteps(situation, target, situation.isFounded ? 'founded' : 'copied', steps));
+  return { steps };
+}
+
+function updateBackup(situation: Situation, earlier: readonly Step[]): Outcome {
+  // That step also creates the backup's user.
+  const isNewCluster = earlier.some(({ kind }) => kind === 'enable-auth');
+  return planBackup(situation, earlier, { access: isNewCluster ? 'new' : situation.cluster });
 }

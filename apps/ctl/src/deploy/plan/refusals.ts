@@ -6,11 +6,12 @@ import { posix } from 'node:path';
 import { shellWord } from '@kontiki/diagnosis/shell';
 import { isSameAuthority } from '../../certificates/chain.js';
 import { DEPLOY_FILE, SETTINGS_FILE } from '../../cluster-folder/names.js';
+import { hostOf } from '../../formats/member-address.js';
 import { dataPathsOf, isSetAside, REMOVED } from './data-directories.js';
 import { certificatesIn, unknownFiles } from './files.js';
 import { loweredLimit } from './limits.js';
 import { differences, forcesNewCluster, identityChanges, mayBootstrap, settingOf } from './member-config.js';
-import { BACKUP_VARIABLES, configOf, configPathOf, MEMBER_HOME, UNITS } from './model.js';
+import { BACKUP_VARIABLES, configOf, configPathOf, endpointsIn, MEMBER_HOME, UNITS } from './model.js';
 import type { Situation, Target } from './situation.js';
 
 type Rule = (target: Target, situation: Situation) => string | undefined;
@@ -22,7 +23,7 @@ export function refusalsOf(situation: Situation): readonly string[] {
     const isMember = target.service.role === 'member';
     const rules = isMember
       ? [otherCluster, programs, dangerousSetting, outdated, lostData, loweredLimit]
-      : [programs, outdated];
+      : [otherBackup, programs, outdated];
     // The first cause often explains the others.
     const reason = rules.map((rule) => rule(target, situation)).find((each) => each !== undefined);
     return reason === undefined ? [] : [`${target.title} ${reason}`];
@@ -33,19 +34,66 @@ export function refusalsOf(situation: Situation): readonly string[] {
 
 /** Why a restore must not give this machine the member's files and data. The members may have data of several restores. */
 export function refusalToReplace(target: Target, situation: Situation): string | undefined {
-  const alone = { ...situation, cluster: undefined, members: [target] };
-  return otherCluster(target, alone) ?? refusalOfService(target, situation);
+  return otherCluster(target, alone(target, situation)) ?? refusalOfService(target, situation);
 }
+
+export function isOtherCluster(target: Target, situation: Situation): boolean {
+  return otherCluster(target, alone(target, situation)) !== undefined;
+}
+
+function alone(target: Target, situation: Situation): Situation {
+  return { ...situation, cluster: undefined, members: [target], isFounded: true };
+}
+
+/** Whether the machine has the backup of a cluster with another CA and other members. No flag lets a command change it. */
+export function isOtherBackup({ service, facts }: Target, situation: Situation): boolean {
+  const hosts = situation.wanted.members.map(({ clientUrl }) => hostOf(clientUrl));
+  return (
+    service.role === 'backup' &&
+    hasOtherCa(facts.texts.get(`${service.directory}/ca.crt`), situation) &&
+    !endpointsIn(facts.texts.get(BACKUP_VARIABLES)).some((url) => hosts.includes(hostOf(url)))
+  );
+}
+
+/** The backup's machine may be the only one that still shows that the folder is outdated. */
+export function backupRefusals(situation: Situation): readonly string[] {
+  const target = situation.targets.find(({ service }) => service.role === 'backup');
+  const reason = target && !isOtherBackup(target, situation) && outdated(target, situation);
+  return reason ? [`${target.title} ${reason}`] : [];
+}
+
+export function forcedFolder({ service }: Target): string | undefined {
+  if (!forcesNewCluster(configOf(service))) return undefined;
+  return `would split the cluster at a later restart. Delete force-new-cluster from ${service.source}/config.yml`;
+}
+
+/** A deployment tries a setting on one member, and puts the old one back. Without a quorum, nothing can be tried. */
+export const untriedSettings: Rule = ({ service, config }, { wanted }) => {
+  const keys = (config === undefined ? [] : differences(config, configOf(service)))
+    .map(({ key }) => key)
+    .filter((key) => !key.startsWith('force-new-cluster'));
+  if (keys.length === 0) return undefined;
+  const filesOnly = wanted.command(`cluster deploy --files-only ${service.name}`);
+  return `has not got the folder's ${keys.join(', ')} yet. Undo that change, or deploy it first. For a stopped member, or without a quorum, run \`${filesOnly}\``;
+};
+
+function hasOtherCa(text: string | undefined, { wanted }: Situation): boolean {
+  const trusted = certificatesIn(text);
+  return trusted.length > 0 && !trusted.some((ca) => wanted.authorities.some((each) => isSameAuthority(ca, each)));
+}
+
+const otherBackup: Rule = (target, situation) =>
+  isOtherBackup(target, situation)
+    ? `belongs to another cluster. Name another backup-machine in ${DEPLOY_FILE}. If that cluster is not needed, see ${START_OVER}`
+    : undefined;
 
 /** Why the machine cannot get the programs and files of the service. */
 export function refusalOfService(target: Target, situation: Situation): string | undefined {
   return programs(target, situation) ?? outdated(target, situation);
 }
 
-const otherCluster: Rule = (
-  { service, facts, config, isRunning },
-  { wanted, options, cluster, members, isFounded },
-) => {
+const otherCluster: Rule = ({ service, facts, config, isRunning }, situation) => {
+  const { options, cluster, members, isFounded } = situation;
   const { data, record, configFile, dataDirectories, texts } = facts;
   const remedy = `Check the address. If that cluster is not needed, see ${START_OVER}`;
   if (isRunning && posix.resolve(MEMBER_HOME, configFile) !== configPathOf(service)) {
@@ -75,12 +123,10 @@ const otherCluster: Rule = (
   }
   // That is how a cluster whose folder was lost gets a new one.
   if (options.filesOnly !== undefined && options.overwrites) return undefined;
-  const trusted = certificatesIn(texts.get(`${service.directory}/ca.crt`));
-  const hasOtherCa =
-    trusted.length > 0 && !trusted.some((ca) => wanted.authorities.some((each) => isSameAuthority(ca, each)));
+  const isOtherCa = hasOtherCa(texts.get(`${service.directory}/ca.crt`), situation);
   const tokens = new Set([config ?? '', configOf(service)].map((text) => settingOf(text, 'initial-cluster-token')));
   const isUnexplained = config === undefined && record === undefined && mayBootstrap(configOf(service));
-  if (!hasOtherCa && !isUnexplained && (tokens.size === 1 || tokens.has(''))) return undefined;
+  if (!isOtherCa && !isUnexplained && (tokens.size === 1 || tokens.has(''))) return undefined;
   return (
     `has the data of a cluster that this folder does not describe, in ${service.dataDirectory}. ${remedy}. ` +
     'If it is your cluster, use its latest folder; if that is lost, see docs/guides/expired-certificates.md'
@@ -129,7 +175,7 @@ const dangerousSetting: Rule = ({ service, facts, config, isRunning, member }, {
   );
 };
 
-const outdated: Rule = ({ service, facts, config }, { wanted, options }) => {
+export const outdated: Rule = ({ service, facts, config }, { wanted, options }) => {
   const paths = options.overwrites ? [] : unknownFiles(service, facts, wanted.deployments);
   if (paths.length === 0) return undefined;
   const { record } = facts;
@@ -184,7 +230,7 @@ function clusterRefusal({ wanted, options, cluster, members, unreachable, isFoun
   }
   if (cluster === undefined) {
     const stopped = members.filter(({ isRunning }) => !isRunning).map(({ service }) => service.name);
-    if (options.allowsDowntime || stopped.some((name) => options.start.includes(name))) return undefined;
+    if (options.allowsDowntime || stopped.some((name) => options.start?.includes(name))) return undefined;
     const start = stopped.length === 0 ? '' : ` If the stopped members should run, add --start ${stopped.join()}.`;
     return (
       `The cluster has no quorum, or does not admit the administrator.${start} ` +

@@ -1,16 +1,24 @@
 /*
  * The reasons for which a restore changes nothing. Each sentence names its remedy.
  */
-import { humanBytes } from '../../formats/human-bytes.js';
-import { obstacleToRenaming } from './data-directories.js';
-import { differences, forcesNewCluster } from './member-config.js';
-import { configOf } from './model.js';
-import { refusalToReplace } from './refusals.js';
-import type { RestoreFacts, RestoreOptions, RestoreRecord } from './restore-model.js';
+import { DEPLOY_FILE } from '../../cluster-folder/names.js';
+import { hostOf } from '../../formats/member-address.js';
+import { lackOfSpace, obstacleToRenaming } from './data-directories.js';
+import { absentMembers, strangerRefusals, unknownNames } from './leaving-members.js';
+import type { RestoreRecord } from './progress.js';
+import { backupRefusals, forcedFolder, isOtherBackup, refusalToReplace, untriedSettings } from './refusals.js';
 import type { Situation, Target } from './situation.js';
 
-/** A member's first start converts the restored files, and allocates its log. */
-const SPARE_BYTES = 256 * 2 ** 20;
+export interface RestoreOptions {
+  /** Names of members, or addresses of those that the folder lacks. */
+  readonly without: readonly string[];
+  readonly replacesData: boolean;
+  readonly allowsNoAuth: boolean;
+  /** Whether the point is a time ago, which names a later one at each run. */
+  readonly isPointMoving: boolean;
+  /** The command line that restores this exact point in place of the members' data. */
+  confirmation(point: string): string;
+}
 
 /**
  * Those that no flag about the data can lift, and that are mostly known before the backup is read.
@@ -19,32 +27,28 @@ const SPARE_BYTES = 256 * 2 ** 20;
  */
 export function machineRefusals(
   situation: Situation,
-  found: RestoreFacts,
+  options: RestoreOptions,
   dropped: readonly string[],
-  without: readonly string[],
   record?: RestoreRecord,
 ): readonly string[] {
-  const { wanted, members } = situation;
+  const { wanted, members, found } = situation;
   const kept = members.filter(({ service }) => !dropped.includes(service.name));
-  const absent = wanted.members.filter(({ name }) => !found.facts.has(name) && !without.includes(name));
-  const listed = wanted.members.map(({ peerUrl }) => peerUrl);
   const isSending = (record?.stage ?? 'sending') === 'sending';
-  const hasStranger = found.cluster?.members.some(
-    (each) => each.hasStarted && !each.peerUrls.some((url) => listed.includes(url)),
-  );
+  // Once the members are being stopped, an earlier run may have dealt with those that are dropped.
+  const without = isSending ? options.without : dropped;
+  const absent = wanted.members.filter(({ name }) => !found.facts.has(name) && !without.includes(name));
   const refusals = [
     ...absent.map(({ name }) => {
       const cause = wanted.services.some((each) => each.name === name) ? 'is unreachable' : 'has no subfolder';
       const remedy = remedyWithout(name, record);
       return `${name} ${cause}, and may still run the old cluster. If its machine is gone for good, ${remedy}`;
     }),
-    ...(hasStranger && isSending
-      ? [`The running cluster has other members than the folder. Run \`${wanted.command('cluster sync')}\``]
-      : []),
+    ...(isSending ? secondClusterRefusals(situation, without) : []),
     ...kept.flatMap((target) => {
       const reason =
         refusalToReplace(target, situation) ??
-        dataRefusal(target, found, record) ??
+        forcedFolder(target) ??
+        dataRefusal(target, situation, record) ??
         (isSending ? untriedSettings(target, situation) : undefined);
       return reason === undefined ? [] : [`${target.title} ${reason}`];
     }),
@@ -52,6 +56,35 @@ export function machineRefusals(
   return refusals.length === 0 && kept.length === 0
     ? ['No voting member would be left. Name fewer in --without']
     : refusals;
+}
+
+/** Whatever shows that a cluster would go on beside the restored one, or share its backup. */
+function secondClusterRefusals(situation: Situation, without: readonly string[]): readonly string[] {
+  const { wanted, found, targets, options } = situation;
+  const refusals = [...strangerRefusals(situation, without), ...backupRefusals(situation)];
+  const listed = wanted.members.map(({ peerUrl }) => peerUrl);
+  if (found.cluster?.members.some((each) => each.hasStarted && !each.peerUrls.some((url) => listed.includes(url))))
+    refusals.push(`The running cluster has other members than the folder. Run \`${wanted.command('cluster sync')}\``);
+  const running = absentMembers(situation).filter(({ peerUrl }) => found.openUrls?.has(peerUrl));
+  if (running.length > wanted.members.length / 2) {
+    refusals.push(
+      `${running.map(({ name }) => name).join(', ')} accept connections at their peer ports, and would keep their quorum. Make their machines reachable, or switch them off`,
+    );
+  }
+  // An address of --without may be one that only the data lists.
+  if (found.writer === undefined) return refusals;
+  const { peerUrls, destination, isForRecipient } = found.writer;
+  const isOwn =
+    peerUrls.some((url) => listed.map(hostOf).includes(hostOf(url))) ||
+    (isForRecipient && wanted.deployments.length > 0) ||
+    targets.some((target) => isOtherBackup(target, situation));
+  if (destination !== undefined && !isOwn && !options.overwrites) {
+    refusals.push(
+      `${destination} is the backup of another cluster, and this folder's backup would write there. ` +
+        `To only read it, as in a drill, delete ${DEPLOY_FILE}, and name it with --from. If that cluster is gone for good, add --overwrite`,
+    );
+  }
+  return [...refusals, ...unknownNames(situation, without)];
 }
 
 /** The flags with which a new restore gets the same state. A time ago, or `latest`, would choose a later one. */
@@ -70,19 +103,8 @@ function beginAgain(record: RestoreRecord): string {
   return ['Give it up with --give-up, and restore again', ...samePointFlags(record)].join(' with ');
 }
 
-/** A deployment tries a setting on one member, and puts the old one back. A restore would stop all members with it. */
-function untriedSettings({ service, config }: Target, { wanted }: Situation): string | undefined {
-  const keys = config === undefined ? [] : differences(config, configOf(service)).map(({ key }) => key);
-  if (keys.length === 0) return undefined;
-  const filesOnly = wanted.command(`cluster deploy --files-only ${service.name}`);
-  return `has not got the folder's ${keys.join(', ')} yet. Undo that change, or deploy it first. For a stopped member, or without a quorum, run \`${filesOnly}\``;
-}
-
-function dataRefusal({ service, facts }: Target, found: RestoreFacts, record?: RestoreRecord): string | undefined {
-  if (forcesNewCluster(configOf(service))) {
-    return `would split the restored cluster. Delete force-new-cluster from ${service.source}/config.yml`;
-  }
-  const directories = found.directories.get(service.name)!;
+function dataRefusal({ service, facts }: Target, { found }: Situation, record?: RestoreRecord): string | undefined {
+  const directories = found.directories!.get(service.name)!;
   if (record !== undefined && record.stage !== 'sending') {
     const isInPlace = facts.data?.clusterId?.toString(16) === record.clusterId;
     // The log, which has the cluster's id, is exchanged last.
@@ -92,32 +114,31 @@ function dataRefusal({ service, facts }: Target, found: RestoreFacts, record?: R
   const obstacle = obstacleToRenaming(service, directories);
   if (obstacle !== undefined) return `cannot take the data: ${obstacle}`;
   if (record === undefined) return undefined;
-  if ((found.revisions.get(service.name) ?? 0) >= record.revision) {
+  if ((found.revisions?.get(service.name) ?? 0) >= record.revision) {
     return `has passed the revision that this restore has chosen. ${beginAgain(record)}`;
   }
-  const { path, freeBytes, properties } = directories[0]!;
-  const neededBytes = (properties.has('staged') ? 1 : 2) * record.bytes + SPARE_BYTES;
-  if (freeBytes >= neededBytes) return undefined;
-  return `needs ${humanBytes(neededBytes)} beside ${path}, and has ${humanBytes(freeBytes)}. Free some space`;
+  // A member's first start converts the restored database.
+  return lackOfSpace(directories, [(directories[0]!.properties.has('staged') ? 1 : 2) * record.bytes, 0]);
+}
+
+/** Whether the operator only gets to see the plan, because the members have data. */
+export function isUnconfirmed({ members }: Situation, { replacesData, isPointMoving }: RestoreOptions): boolean {
+  return replacesData ? isPointMoving : members.some(({ facts }) => facts.data !== undefined);
 }
 
 /** What the operator has to confirm until a member is stopped. */
-export function dataConfirmation({ members }: Situation, { replacesData }: RestoreOptions): readonly string[] {
-  const names = members.filter(({ facts }) => facts.data !== undefined).map(({ service }) => service.name);
-  if (names.length === 0 || replacesData) return [];
-  return [
-    `There is data on ${names.join(', ')}, and the restore discards all writes after its point. ` +
-      'To undo the changes of some keys, see docs/guides/undo-a-change.md. If only the quorum is lost, see docs/guides/lose-the-quorum.md. ' +
-      'To restore the whole cluster, add --replace-data',
-  ];
-}
-
-export function authConfirmation(
-  { isAuthEnabled }: RestoreRecord,
-  { allowsNoAuth }: RestoreOptions,
-): readonly string[] {
-  if (isAuthEnabled || allowsNoAuth) return [];
-  return [
-    'Authentication is disabled at this point, so every client with a certificate could read and change everything. To accept that, add --allow-no-auth',
-  ];
+export function confirmations(situation: Situation, options: RestoreOptions, record: RestoreRecord): readonly string[] {
+  const refusals: string[] = [];
+  if (!record.isAuthEnabled && !options.allowsNoAuth) {
+    refusals.push(
+      'Authentication is disabled at this point, so every client with a certificate could read and change everything. To accept that, add --allow-no-auth',
+    );
+  }
+  if (!isUnconfirmed(situation, options)) return refusals;
+  const names = situation.members.filter(({ facts }) => facts.data !== undefined).map(({ service }) => service.name);
+  const cause = options.replacesData
+    ? 'A time ago names a later point at each run, so --replace-data needs an exact one'
+    : `There is data on ${names.join(', ')}, and the restore discards all writes after its point. ` +
+      'To undo the changes of some keys, see docs/guides/undo-a-change.md. If only the quorum is lost, see docs/guides/lose-the-quorum.md';
+  return [...refusals, `${cause}. To restore the whole cluster, run \`${options.confirmation(record.point)}\``];
 }

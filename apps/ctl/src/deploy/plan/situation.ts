@@ -30,6 +30,7 @@ export interface Target {
 
 export interface Situation {
   readonly wanted: Wanted;
+  readonly found: Found;
   readonly options: DeployOptions;
   readonly cluster: ClusterFacts | undefined;
   readonly usage: ReadonlyMap<string, Usage>;
@@ -41,11 +42,8 @@ export interface Situation {
   readonly isFounded: boolean;
 }
 
-export function situationOf(
-  wanted: Wanted,
-  { facts: all, ready, cluster, usage = new Map() }: Found,
-  options: DeployOptions,
-): Situation {
+export function situationOf(wanted: Wanted, found: Found, options: DeployOptions): Situation {
+  const { facts: all, ready, cluster, usage = new Map() } = found;
   const selected = wanted.services.filter(({ name }) => options.filesOnly?.includes(name) ?? true);
   const targets = selected.flatMap((service): Target[] => {
     const { name, machine } = service;
@@ -67,6 +65,7 @@ export function situationOf(
     );
   return {
     wanted,
+    found,
     options,
     cluster,
     usage,
@@ -75,4 +74,9 @@ export function situationOf(
     unreachable: selected.filter(({ name }) => !all.has(name)),
     isFounded,
   };
+}
+
+/** The service as it is after a step that stops it. */
+export function asStopped(target: Target): Target {
+  return { ...target, isRunning: false, isReady: false };
 }

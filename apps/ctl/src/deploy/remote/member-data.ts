@@ -5,8 +5,9 @@ import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { readdir, stat } from 'node:fs/promises';
 import { join, sep } from 'node:path';
-import { type DataDirectory, dataPathsOf, STAGED } from '../plan/data-directories.js';
-import { type Service, UNITS } from '../plan/model.js';
+import type { BackupCommand } from '../folder/deploy-settings.js';
+import { BEFORE_RECOVERY, dataPathsOf, STAGED } from '../plan/data-directories.js';
+import { type DataDirectory, type Found, type MemberLog, type Service, UNITS, type UnitState } from '../plan/model.js';
 import { CHUNK_BYTES, type RemoteShell } from './remote-shell.js';
 import { type Call, scriptOf } from './script.js';
 import functions from './scripts/data.sh?raw';
@@ -18,8 +19,9 @@ async function run(shell: RemoteShell, ...calls: readonly Call[]): Promise<strin
 /** @param id  of the restore whose copies are looked for */
 export function inspectData(shell: RemoteShell, service: Service, id: string): Promise<readonly DataDirectory[]> {
   const describe = async (configured: string): Promise<DataDirectory> => {
-    const [path, free, ...properties] = (await run(shell, ['describe_directory', configured, STAGED + id])).split('\n');
-    return { path: path!, freeBytes: Number(free), properties: new Set(properties) as DataDirectory['properties'] };
+    const [path, free, used, ...rest] = (await run(shell, ['describe_directory', configured, STAGED + id])).split('\n');
+    const properties = new Set(rest) as DataDirectory['properties'];
+    return { path: path!, freeBytes: Number(free), usedBytes: Number(used), properties };
   };
   return Promise.all(dataPathsOf(service).map(describe));
 }
@@ -28,6 +30,55 @@ export function inspectData(shell: RemoteShell, service: Service, id: string): P
 export async function storedRevision(shell: RemoteShell, service: Service): Promise<number | undefined> {
   const text = await run(shell, ['stored_revision', service.dataDirectory!, service.walDirectory!]).catch(() => '');
   return Number(/"hashRevision":\s*(\d+)/.exec(text)?.[1]) || undefined;
+}
+
+/** What `kontikictl verify` prints. Releases without `cluster recover` lack the term and the members. */
+interface Verification {
+  readonly appliedIndex: number;
+  readonly lastIndex?: number;
+  readonly lastTerm?: number;
+  readonly voters: readonly string[];
+  readonly isMember?: boolean;
+  readonly findings: readonly { readonly severity: string; readonly problem: string }[];
+}
+
+/** Checks all files of a member, unless it runs. @throws Error if that fails, which says nothing about the data */
+export async function readLog(shell: RemoteShell, service: Service, { state }: UnitState): Promise<MemberLog> {
+  const isOld = (await run(shell, ['can_recover'])) === '';
+  if (state === 'active' || state === 'starting') return { isOld };
+  const text = await run(shell, ['verify_member', service.dataDirectory!, service.walDirectory!]).catch(
+    (cause: Error) => {
+      // It may have started again meanwhile.
+      if (state === 'crashed') return undefined;
+      const remedy = `If that cannot be repaired, switch the machine off, and add ${service.name} to --without`;
+      throw new Error(`${cause.message}\n${remedy}`, { cause });
+    },
+  );
+  if (text === undefined) return { isOld };
+  const { lastIndex, lastTerm, appliedIndex, voters, isMember, findings } = JSON.parse(text) as Verification;
+  const problem =
+    (findings.find(({ severity }) => severity === 'damaged') ?? (lastIndex === undefined ? findings[0] : undefined))
+      ?.problem ??
+    (isMember === false ? 'it has been removed, or has not yet received the data of its cluster' : undefined);
+  return { isOld, problem, index: lastIndex, ...(lastTerm !== undefined && { term: lastTerm, appliedIndex, voters }) };
+}
+
+/** Lists the backup on its machine. @returns undefined if it has no restore point, or cannot be read */
+export async function backupRevisions(
+  shell: RemoteShell,
+  { variables, readFlags }: BackupCommand,
+): Promise<Found['backupRevisions']> {
+  const exports = Object.entries(variables).map(([name, value]) => `${name}=${value}`);
+  const text = await run(shell, ['export', ...exports], ['list_backup', ...readFlags]).catch(() => '{}');
+  const { restorable = [] } = JSON.parse(text) as { restorable?: { lastRevision: number; chain: number }[] };
+  const last = restorable.toSorted((a, b) => a.chain - b.chain || a.lastRevision - b.lastRevision).at(-1);
+  return last && { latest: last.lastRevision, highest: Math.max(...restorable.map((each) => each.lastRevision)) };
+}
+
+/** Copies each directory durably to its name with `suffix`. Then the next start with `force-new-cluster` acts. */
+export async function copyData(shell: RemoteShell, paths: readonly string[], suffix: string): Promise<void> {
+  const copies = paths.map((path) => ['copy_directory', path, suffix, `${path}${BEFORE_RECOVERY}unfinished`]);
+  await run(shell, ...copies, ['forget_force', paths[0]!]);
 }
 
 /** Stops the service, so that not even a reboot starts it. */

@@ -38,11 +38,18 @@ async function newestPointSeconds(shell: RemoteShell, metrics: string): Promise<
   return Number(/^kontiki_backup_newest_point_timestamp_seconds (\S+)/m.exec(text.toString())?.[1]);
 }
 
-/** Reads all files of the backup, as the service's user. @returns the verdict. @throws Error */
+/** Reads all files of the backup, as the service's user. @returns the verdict. @throws Error if nothing can be restored */
 export async function verifyBackup(shell: RemoteShell, { variables, readFlags }: BackupCommand): Promise<string> {
   const exports = Object.entries(variables).map(([name, value]) => `${name}=${value}`);
   const script = scriptOf(functions, ['export', ...exports], ['verify_backup', ...readFlags]);
-  return (await shell.run(script)).toString().trim();
+  return shell.run(script).then(
+    (verdict) => verdict.toString().trim(),
+    (error: Error) => {
+      // The service has just recorded a new point, and no run of a command can repair older files.
+      if (!/^can restore /m.test(error.message)) throw error;
+      return `Warning: the backup runs, but ${error.message.replace(/^Error: /, '')}`;
+    },
+  );
 }
 
 /** Decrypts the start of the newest snapshot here, if the secret key is in the folder. @returns sentences. @throws Error */

@@ -1,187 +1,114 @@
 /*
  * Performs `cluster restore`: inspects the machines, restores the data on this machine, and prints and performs the plan.
  */
-import { rmSync } from 'node:fs';
-import { mkdir } from 'node:fs/promises';
-import { join } from 'node:path';
-import { shellWord } from '@kontiki/diagnosis/shell';
-import { bumpAbove } from '../../backup/read/bump-step.js';
-import type { ClusterFolder } from '../../cluster-folder/cluster-folder.js';
-import type { Invocation } from '../../command-line/command.js';
-import { unfinishedName } from '../../files/durable-files.js';
-import { removeRestoreRecord, writeRestoreRecord } from '../folder/restore-record.js';
-import { addDeployments, createDeploymentId, createRunId, type FolderContents, readWanted } from '../folder/wanted.js';
-import type { DataDirectory } from '../plan/data-directories.js';
-import { describeRestore, describeRestoreStep } from '../plan/describe-restore.js';
-import { checkMachines, droppedMembers, planRestore, type Restore } from '../plan/restore.js';
-import type { RestoreFacts, RestoreOptions, RestoreRecord } from '../plan/restore-model.js';
-import { inspectData, pauseUnit } from '../remote/member-data.js';
-import { connect } from './machines.js';
-import { performSteps, printSteps, refusalError } from './perform.js';
-import { Restoration } from './restoration.js';
-import { revisionOf } from './restore-checks.js';
-import { openSource, type RestoreSource, requestOf } from './restore-source.js';
-import { RestoredData } from './restored-data.js';
-import { type SurveyOptions, survey } from './survey.js';
-import { TunnelledCluster } from './tunnelled-cluster.js';
 
-export interface RestoreRequest {
-  readonly folder: ClusterFolder;
-  readonly wanted: FolderContents;
-  readonly options: RestoreOptions;
-  readonly debian: Uint8Array | undefined;
+import { bumpAbove } from '../../backup/read/bump-step.js';
+import { writeProgress } from '../folder/progress-files.js';
+import { createRunId, type FolderContents, readRemaining } from '../folder/wanted.js';
+import { describeMembers } from '../plan/describe.js';
+import type { DeployOptions } from '../plan/model.js';
+import type { RestoreRecord } from '../plan/progress.js';
+import { isOtherBackup } from '../plan/refusals.js';
+import { droppedMembers, planRestore } from '../plan/restore.js';
+import { isUnconfirmed, machineRefusals, type RestoreOptions } from '../plan/restore-refusals.js';
+import { type Situation, situationOf } from '../plan/situation.js';
+import { wayBackOf } from '../plan/way-back.js';
+import { pauseUnit } from '../remote/member-data.js';
+import { finish, printPlan, refusalError } from './perform.js';
+import { type OpenSource, RestoredData, type RestoreSource } from './restored-data.js';
+import type { Site } from './site.js';
+import { surveyData, withOpenUrls } from './survey.js';
+import { createWorkDirectory } from './work-directory.js';
+
+export interface RestoreRequest
+  extends RestoreOptions,
+    Pick<DeployOptions, 'allowsDowngrade' | 'overwrites'>,
+    Pick<RestoreRecord, 'command' | 'request'> {
   /** That of an unfinished restore with the same flags. */
   readonly earlier: RestoreRecord | undefined;
+  /** Gets the decrypted data for a while. */
+  readonly temporaryDirectory: string;
+  readonly openSource: OpenSource;
 }
 
-/** @throws Error if the restore is refused, or a step fails */
-export async function runRestore(invocation: Invocation, request: RestoreRequest): Promise<RestoreRecord> {
-  const { flags, host } = invocation;
-  const { folder, options, debian, earlier } = request;
-  const id = earlier?.id ?? createRunId();
-  const stage = earlier?.stage ?? 'sending';
-  await using machines = await connect(invocation, request.wanted.services);
-  using cluster = new TunnelledCluster(invocation, folder);
-  const found = await surveyData(request.wanted, id, { machines, cluster, debian, asksMembers: true });
-  const dropped = earlier?.dropped ?? droppedMembers(request.wanted, found, options.without);
-  const wanted = await readWanted(folder, dropped);
-  const restore: Restore = { wanted, found, options };
-  const { refusals, isUnconfirmed } =
-    stage === 'sending' ? checkMachines(restore, dropped, earlier) : { refusals: [], isUnconfirmed: false };
+/** @returns the record, and what is wrong with the backup. @throws Error if it is refused, or unfinished */
+export async function runRestore(
+  site: Site,
+  contents: FolderContents,
+  request: RestoreRequest,
+): Promise<{ readonly record: RestoreRecord; readonly problems: readonly string[] }> {
+  const { host, folder } = site;
+  const { earlier, command } = request;
+  const options = { ...request, sshUser: site.sshUser };
+  const [id, stage] = [earlier?.id ?? createRunId(), earlier?.stage ?? 'sending'];
+  const before = await withOpenUrls(
+    site,
+    situationOf(contents, await surveyData(site, contents.services, id), options),
+  );
+  const dropped = earlier?.dropped ?? droppedMembers(contents, before.found, request.without);
+  const refusals = stage === 'sending' ? machineRefusals(before, request, dropped, earlier) : [];
   if (refusals.length > 0) throw refusalError(refusals);
+  const wanted = await readRemaining(folder, dropped, stage === 'sending' ? before : undefined);
 
   // The service prunes files that the restore is reading, and must not record a cluster that is half restored.
-  const backup = wanted.services.find(({ role }) => role === 'backup');
-  const backupShell = backup && machines.shells.get(backup.machine);
-  const isBackupRunning = backupShell !== undefined && found.facts.get(backup!.name)!.state !== 'stopped';
-  if (isBackupRunning && stage !== 'starting' && !isUnconfirmed && !flags.isOn('dry-run')) {
-    host.stdout.write(`Pausing the backup on ${backup!.machine}\n`);
-    await pauseUnit(backupShell, backup!);
+  const backup = before.targets.find(({ service }) => service.role === 'backup');
+  const shell = backup && site.shells.get(backup.service.machine);
+  const isPreview = site.isDryRun || (stage === 'sending' && isUnconfirmed(before, request));
+  if (backup?.isRunning && !isOtherBackup(backup, before) && stage !== 'starting' && !isPreview) {
+    host.stdout.write(`Pausing the backup on ${backup.service.machine}\n`);
+    await pauseUnit(shell!, backup.service);
   }
 
-  using work = await createWorkDirectory(invocation, folder, id);
+  using work = await createWorkDirectory(host, request.temporaryDirectory, folder.path);
   if (stage === 'sending') host.stdout.write('Reading and verifying the data\n');
   await host.stdout.flushed();
-  const sourceOptions = { folder, wanted, shell: backupShell, work: work.path, point: earlier?.point };
-  await using source = stage === 'sending' ? await openSource(invocation, sourceOptions) : undefined;
-  const used = [...found.revisions.values(), folder.state.restoredRevision ?? 0];
-  const bumpRevision =
-    earlier?.bumpRevision ?? Math.max(source!.bumpRevision, bumpAbove(source!.revision, Math.max(...used)));
+  // The backup's machine has the list of members that the last deployment had.
+  const needsWriter = backup?.facts.record === undefined;
+  const sourceOptions = { folder, wanted, shell, work: work.path, point: earlier?.point, needsWriter };
+  await using source = stage === 'sending' ? await request.openSource(sourceOptions) : undefined;
+  const situation = await withOpenUrls(site, situationOf(wanted, { ...before.found, writer: source?.writer }, options));
+  const used = Math.max(...before.found.revisions!.values(), folder.state.restoredRevision ?? 0);
+  const bumpRevision = earlier?.bumpRevision ?? Math.max(source!.bumpRevision, bumpAbove(source!.revision, used));
   const members = wanted.members.filter(({ name }) => !dropped.includes(name));
   const data = source && new RestoredData({ source, id, members, bumpRevision, work: work.path, signal: work.signal });
   const chosen = earlier ?? {
-    id,
-    request: requestOf(flags),
-    bumpRevision,
-    dropped,
-    ...(await describeSource(source!, data!, wanted, members[0]!.name, bumpRevision)),
+    ...{ id, request: request.request, bumpRevision, dropped },
+    ...(await describeSource(source!, data!, situation, members[0]!.name)),
+    revision: source!.revision + bumpRevision,
   };
-
+  const kept = situation.members.filter(({ service }) => !dropped.includes(service.name));
+  const wayBack = stage === 'sending' ? (wayBackOf(situation, kept, chosen)?.lines ?? []) : earlier!.wayBack;
   // The backup may have gone on since an earlier run.
-  const plan = planRestore(restore, { ...chosen, notes: source?.notes ?? chosen.notes });
-  const record = { ...chosen, wayBack: plan.wayBack, command: ['kontikictl', ...host.words].map(shellWord).join(' ') };
-  host.stdout.write(`${describeRestore(wanted, found, record).join('\n')}\n`);
-  for (const line of [...wanted.notes, ...plan.warnings.map((each) => `Warning: ${each}.`)])
-    host.stderr.write(`${line}\n`);
-  if (plan.refusals.length > 0) throw refusalError(plan.refusals);
-  printSteps(host, plan.steps.map(describeRestoreStep));
-  if (flags.isOn('dry-run')) return record;
+  const record = { ...chosen, stage, notes: source?.notes ?? earlier!.notes, wayBack, command };
 
-  const deployment = createDeploymentId();
-  await addDeployments(folder, [deployment]);
-  await writeRestoreRecord(folder, record);
-  const context = {
-    id: deployment,
-    invocation,
-    folder,
-    wanted,
-    cluster,
-    debian,
-    data,
-    backupShell,
-    signal: work.signal,
-  };
-  const deployOptions = { ...options, start: [], allowsDowntime: true };
-  const restoration = new Restoration(
-    { ...context, options: deployOptions, facts: found.facts, shells: machines.shells },
-    record,
+  const plan = planRestore(situation, request, record);
+  const present = describeMembers(wanted, situation.found).join('\n');
+  host.stdout.write(
+    `Restore point: ${record.title}\nThe restored cluster begins at revision ${record.revision}. At present:\n${present}\n`,
   );
-  await performSteps(host, plan.steps, restoration).catch((cause: Error) => {
-    // Ctrl-C also ends ssh.
-    const problem = work.signal.aborted ? 'the restore was interrupted. The same command continues it.' : cause.message;
-    const state = restoration.stage === 'sending' ? 'The members still have their old data. ' : '';
-    throw new Error(
-      `${problem}\n${state}To abandon the restore instead, run \`${folder.command('cluster restore --give-up')}\`.`,
-      { cause },
-    );
-  });
-  await removeRestoreRecord(folder);
-  return record;
-}
+  printPlan(site, plan, wanted.notes);
+  if (plan.refusals.length > 0) throw refusalError(plan.refusals);
+  if (site.isDryRun) return { record, problems: [] };
 
-async function surveyData({ services }: FolderContents, id: string, options: SurveyOptions): Promise<RestoreFacts> {
-  const found = await survey(services, options);
-  const directories = new Map<string, readonly DataDirectory[]>();
-  const revisions = new Map<string, number>();
-  const inspections = services
-    .filter(({ role, name }) => role === 'member' && found.facts.has(name))
-    .map(async (service) => {
-      const shell = options.machines.shells.get(service.machine)!;
-      directories.set(service.name, await inspectData(shell, service, id));
-      const revision = await revisionOf(service, shell, found, options.cluster);
-      if (revision !== undefined) revisions.set(service.name, revision);
-    });
-  for (const result of await Promise.allSettled(inspections)) if (result.status === 'rejected') throw result.reason;
-  return { ...found, directories, revisions };
+  await writeProgress(folder, record);
+  const context = { site, wanted, facts: before.found.facts, options: {}, progress: record, data, signal: work.signal };
+  return { record, problems: await finish(context, plan, record) };
 }
 
 /** Restores the data of the first member, which shows what all will have. */
 async function describeSource(
-  source: RestoreSource,
+  { point, title }: RestoreSource,
   data: RestoredData,
-  wanted: FolderContents,
+  { wanted }: Situation,
   name: string,
-  bumpRevision: number,
-): Promise<Omit<RestoreRecord, 'id' | 'request' | 'bumpRevision' | 'dropped'>> {
-  const { point, title, notes } = source;
+): Promise<Pick<RestoreRecord, 'point' | 'title' | 'clusterId' | 'bytes' | 'isAuthEnabled' | 'hasBackupUser'>> {
   const { clusterId, bytes, isAuthEnabled, users } = await data.of(wanted.services.find((each) => each.name === name)!);
-  const hasBackupUser = users.some((user) => user === wanted.backupUser);
   return {
-    stage: 'sending',
     point,
     title,
-    revision: source.revision + bumpRevision,
     clusterId,
     bytes,
     isAuthEnabled,
-    hasBackupUser,
-    notes,
-    wayBack: [],
-    command: '',
-  };
-}
-
-/**
- * A private directory for the decrypted data, which is removed even after Ctrl-C. What a killed run leaves there is
- * removed by the next one.
- */
-async function createWorkDirectory(
-  { flags, host }: Invocation,
-  folder: ClusterFolder,
-  id: string,
-): Promise<Disposable & { readonly path: string; readonly signal: AbortSignal }> {
-  const path = unfinishedName(join(flags.text('temp-dir') || folder.path, 'restore')) + id;
-  const remove = (): void => rmSync(path, { recursive: true, force: true });
-  remove();
-  await mkdir(path, { mode: 0o700 });
-  const controller = new AbortController();
-  const stop = host.onInterrupt(() => controller.abort(new Error('the command was interrupted')));
-  return {
-    path,
-    signal: controller.signal,
-    [Symbol.dispose]: () => {
-      stop();
-      remove();
-    },
+    hasBackupUser: users.some((user) => user === wanted.backupUser),
   };
 }

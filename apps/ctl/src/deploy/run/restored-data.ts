@@ -3,12 +3,43 @@
  */
 import { rm } from 'node:fs/promises';
 import { join, posix } from 'node:path';
-import { restoreSnapshot, SnapshotReader, verifyDirectory } from '@kontiki/datadir/offline';
+import { type RestoreOptions, restoreSnapshot, SnapshotReader, verifyDirectory } from '@kontiki/datadir/offline';
 import { nodeFileSystem } from '@kontiki/std/node';
+import type { ClusterFolder } from '../../cluster-folder/cluster-folder.js';
 import type { MemberUrls } from '../../formats/member-address.js';
+import type { FolderContents } from '../folder/wanted.js';
 import { dataPathsOf } from '../plan/data-directories.js';
-import type { Service } from '../plan/model.js';
-import type { RestoreSource } from './restore-source.js';
+import type { Service, Writer } from '../plan/model.js';
+import type { RemoteShell } from '../remote/remote-shell.js';
+
+/** The state to restore. Its files are on this machine. */
+export interface RestoreSource extends AsyncDisposable {
+  /** Names this state for good. */
+  readonly point: string;
+  readonly title: string;
+  readonly revision: number;
+  /** The least that takes the revision beyond all that the source has seen. */
+  readonly bumpRevision: number;
+  readonly notes: readonly string[];
+  readonly writer: Writer;
+  readonly input: Pick<RestoreOptions, 'file' | 'opened' | 'changes' | 'skipHashCheck'>;
+}
+
+export interface SourceOptions {
+  readonly folder: ClusterFolder;
+  readonly wanted: FolderContents;
+  /** On the backup's machine, if that was reached. */
+  readonly shell: RemoteShell | undefined;
+  /** A private directory for decrypted files. */
+  readonly work: string;
+  /** What an earlier run has chosen. */
+  readonly point: string | undefined;
+  /** Whether the writer must be that of the newest snapshot, even if the point does not need it. */
+  readonly needsWriter: boolean;
+}
+
+/** @throws Error if the source is damaged, or the key is wrong */
+export type OpenSource = (options: SourceOptions) => Promise<RestoreSource>;
 
 export interface RestoredMember {
   /** In the order of the member's directories on its machine. */

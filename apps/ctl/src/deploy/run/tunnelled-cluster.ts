@@ -4,17 +4,19 @@
  */
 
 import { rpc } from '@kontiki/proto';
-import { Administrator } from '../../administration/administrator.js';
+import { Administrator, type MemberLimits } from '../../administration/administrator.js';
 import type { ClusterFolder } from '../../cluster-folder/cluster-folder.js';
 import { ADMIN } from '../../cluster-folder/names.js';
-import type { Invocation } from '../../command-line/command.js';
+import type { Host } from '../../process/host.js';
 import { get } from '../../session/http.js';
 import { fetchMetrics, seriesOf } from '../../session/metrics.js';
 import { readTls, type Settings } from '../../session/settings.js';
 import type { ClusterFacts, Found, Service, Usage } from '../plan/model.js';
 import { openRoute } from '../remote/relay.js';
 import type { RemoteShell } from '../remote/remote-shell.js';
-import { TUNNEL_TIMEOUT_MS } from './tunnel.js';
+
+/** It includes starting `ssh`, perhaps through a jump host. */
+export const TUNNEL_TIMEOUT_MS = 15_000;
 
 interface Tunnel {
   readonly route?: Disposable;
@@ -24,15 +26,17 @@ interface Tunnel {
 export class TunnelledCluster implements Disposable {
   /** Why each member was not ready when it was last asked. */
   readonly problems: Map<string, string> = new Map();
-  readonly #invocation: Invocation;
+  readonly #host: Host;
+  readonly #limits: MemberLimits['limits'];
   readonly #folder: ClusterFolder;
   readonly #tunnels: Map<string, Tunnel> = new Map();
   readonly #timeoutMs: number;
 
-  constructor(invocation: Invocation, folder: ClusterFolder) {
-    this.#invocation = invocation;
+  constructor(host: Host, folder: ClusterFolder, { limits, timeoutMs }: MemberLimits) {
+    this.#host = host;
+    this.#limits = limits;
     this.#folder = folder;
-    this.#timeoutMs = Math.max(invocation.flags.number('command-timeout'), TUNNEL_TIMEOUT_MS);
+    this.#timeoutMs = Math.max(timeoutMs, TUNNEL_TIMEOUT_MS);
   }
 
   async add({ name }: Service, shell: RemoteShell): Promise<void> {
@@ -84,6 +88,10 @@ export class TunnelledCluster implements Disposable {
         quota: fill('etcd_mvcc_db_total_size_in_bytes', 'etcd_server_quota_backend_bytes'),
         memory: fill('kontiki_server_memory_estimate_bytes', 'kontiki_server_memory_budget_bytes'),
         alarms: alarms.map(({ label }) => label('alarm_type')),
+        hasLeader: metrics.get('etcd_server_has_leader') === 1,
+        isLearner: metrics.get('etcd_server_is_learner') === 1,
+        revision: metrics.get('etcd_debugging_mvcc_current_revision'),
+        committedIndex: metrics.get('etcd_server_proposals_committed_total'),
       };
       return [name, usage] as const;
     });
@@ -92,7 +100,11 @@ export class TunnelledCluster implements Disposable {
 
   connect(name: string): Promise<Administrator> {
     const endpoints = [this.#tunnels.get(name)!.url];
-    return Administrator.connect(this.#invocation, this.#folder, { endpoints, timeoutMs: this.#timeoutMs });
+    return Administrator.open(this.#host, this.#folder, {
+      endpoints,
+      limits: this.#limits,
+      timeoutMs: this.#timeoutMs,
+    });
   }
 
   [Symbol.dispose](): void {

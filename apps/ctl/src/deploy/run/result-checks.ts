@@ -1,53 +1,52 @@
 /*
- * What `cluster restore` asks the members, before and after it replaces their data.
+ * What the commands ask the members to see whether a change has taken effect.
  */
 import { existsSync } from 'node:fs';
 import { readPasswordFile } from '@kontiki/daemon/flags';
 import { shellWord } from '@kontiki/diagnosis/shell';
 import { rpc } from '@kontiki/proto';
-import type { ClusterFolder } from '../../cluster-folder/cluster-folder.js';
 import { ADMIN } from '../../cluster-folder/names.js';
-import type { Invocation } from '../../command-line/command.js';
 import { failedWith } from '../../session/error-kinds.js';
-import type { Found, Service } from '../plan/model.js';
-import type { RestoreRecord } from '../plan/restore-model.js';
-import { storedRevision } from '../remote/member-data.js';
-import type { RemoteShell } from '../remote/remote-shell.js';
+import type { RestoredState } from '../plan/progress.js';
+import type { Step } from '../plan/steps.js';
+import type { Site } from './site.js';
 import type { TunnelledCluster } from './tunnelled-cluster.js';
+import { Waiting } from './waiting.js';
 
-const { status, hashKV } = rpc.MaintenanceDefinition.methods;
+const { hashKV } = rpc.MaintenanceDefinition.methods;
 const RETRY_MS = 500;
 
-/** @returns undefined if the member has no data, or cannot tell */
-export async function revisionOf(
-  service: Service,
-  shell: RemoteShell,
-  { facts }: Found,
-  cluster: TunnelledCluster,
-): Promise<number | undefined> {
-  const { data, state } = facts.get(service.name)!;
-  if (data === undefined) return undefined;
-  if (state === 'stopped' || state === 'crashed') return storedRevision(shell, service);
-  try {
-    await using admin = await cluster.connect(service.name);
-    return (await admin.call(status, {})).header!.revision;
-  } catch {
-    // A member that has had no quorum since its start serves nobody. The plan shows that its revision is unknown.
-    return undefined;
+/** @throws Error if the leader does not promote the learner in time */
+export async function awaitPromotion(
+  { host, cluster, waitMs }: Site,
+  { name, id, delayMs }: Step & { readonly kind: 'await-promotion' },
+): Promise<void> {
+  const wait = new Waiting(host, delayMs + waitMs);
+  for (;;) {
+    const members = (await cluster.survey()).cluster?.members;
+    const member = members?.find((each) => each.id === id);
+    if (member?.isLearner === false) return;
+    if (members !== undefined && member === undefined) throw new Error(`${name} has been removed from the cluster`);
+    if (wait.isOver) {
+      throw new Error(
+        `${name} is still a learner. Run \`kontikictl doctor\`, or promote it with \`kontikictl member promote ${id.toString(16)}\``,
+      );
+    }
+    wait.report(`${name} to keep up for ${delayMs / 1000} s`);
+    await host.sleep(2 * RETRY_MS);
   }
 }
 
 /** Returns when all members serve the restored data, with equal hashes. @throws Error */
 export async function compareMembers(
-  { host, flags }: Invocation,
-  cluster: TunnelledCluster,
+  { host, cluster, waitMs }: Site,
   names: readonly string[],
-  record: RestoreRecord,
+  record: RestoredState,
 ): Promise<void> {
-  const deadline = host.now() + flags.number('wait');
+  const deadline = host.now() + waitMs;
   for (;;) {
     // Clients may already write and compact, so a member can be ahead of the others for a moment.
-    const problem = await differenceOf(cluster, names, record, flags.number('wait')).catch((cause: Error) => {
+    const problem = await differenceOf(cluster, names, record, waitMs).catch((cause: Error) => {
       if (!failedWith(cause, 'needs-login')) return cause.message;
       throw new Error(
         `the restored data does not admit the folder's certificate as root (${cause.message}). Restore another point`,
@@ -63,7 +62,7 @@ export async function compareMembers(
 async function differenceOf(
   cluster: TunnelledCluster,
   names: readonly string[],
-  record: RestoreRecord,
+  record: RestoredState,
   timeoutMs: number,
 ): Promise<string | undefined> {
   let first: rpc.HashKVResponse | undefined;
@@ -83,11 +82,7 @@ async function differenceOf(
 }
 
 /** The certificate has just been used as root. @returns a sentence if root's password is not the folder's */
-export async function tryPassword(
-  folder: ClusterFolder,
-  cluster: TunnelledCluster,
-  name: string,
-): Promise<readonly string[]> {
+export async function tryPassword({ folder, cluster }: Site, name: string): Promise<readonly string[]> {
   const file = folder.at(ADMIN, 'password');
   if (!existsSync(file)) return [];
   await using admin = await cluster.connect(name);

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Service } from '../plan/model.js';
-import { Deployment, type DeploymentContext } from './deployment.js';
+import { Performer, type PerformerContext } from './performer.js';
 
 const names = ['m1', 'm2', 'm3'];
 const service = { role: 'member', name: 'm1', machine: 'one' } as Service;
@@ -35,21 +35,21 @@ function deploymentWith(surveys: string[][], { alarms = [[]], units = ['ActiveSt
   const pending = alarms.length > 1 ? { previousConfig: 'initial-cluster-state: existing' } : undefined;
   const usage = async () => new Map([['m1', { alarms: alarms[restarts()] ?? [] }]]);
   const context = {
-    invocation: {
+    site: {
       host: {
         now: () => nowMs,
         sleep: async (ms: number) => void (nowMs += ms),
         stdout: { write: (text: string) => output.push(text) },
       },
-      flags: { number: () => 60_000 },
+      waitMs: 60_000,
+      shells: new Map([['one', { run }]]),
+      cluster: { survey, usage, problems: new Map(), isReady: async () => true },
     },
     options: { allowsDowntime: false },
     wanted: { members: names.map((name) => ({ name, peerUrl: `https://${name}:2380` })) },
     facts: new Map([['m1', { hashes: new Map(), record: { stage: 'founded', pending } }]]),
-    shells: new Map([['one', { run }]]),
-    cluster: { survey, usage, problems: new Map(), isReady: async () => true },
   };
-  return { deployment: new Deployment(context as unknown as DeploymentContext), events, output };
+  return { deployment: new Performer(context as unknown as PerformerContext, 'd1'), events, output };
 }
 
 it('does not restart a member if the others have lost their quorum since the plan', async () => {

@@ -1,21 +1,14 @@
 /*
- * Performs the steps of a plan. A machine records what is about to change before it changes.
+ * Installs, configures and starts services. A machine records what is about to change before it changes.
  */
 
 import { assert } from '@kontiki/std';
-import { enableAuthentication } from '../../administration/enable-authentication.js';
-import type { ClusterFolder } from '../../cluster-folder/cluster-folder.js';
 import { DEPLOY_FILE } from '../../cluster-folder/names.js';
-import type { Invocation } from '../../command-line/command.js';
-import { replaceFile } from '../../files/durable-files.js';
 import { portOf } from '../../formats/member-address.js';
-import { saveSnapshotFile } from '../../snapshot/download.js';
 import type { FolderContents } from '../folder/wanted.js';
-import { describeStep, SNAPSHOT_FILE } from '../plan/describe.js';
 import { mayBootstrap } from '../plan/member-config.js';
 import {
   BACKUP_VARIABLES,
-  configOf,
   configPathOf,
   type DeployOptions,
   type DeployRecord,
@@ -25,12 +18,10 @@ import {
   type Service,
 } from '../plan/model.js';
 import { keepsQuorum } from '../plan/quorum.js';
-import type { Step } from '../plan/steps.js';
 import { closedUrls, unitState } from '../remote/inspect.js';
 import {
   copyFiles,
   createBackupDirectory,
-  enableUnit,
   installPackage,
   lastLogLines,
   restartUnit,
@@ -38,8 +29,7 @@ import {
 } from '../remote/machine.js';
 import type { RemoteShell } from '../remote/remote-shell.js';
 import { hasRecorded, tryBackupKey, verifyBackup } from './backup-checks.js';
-import type { Performer } from './perform.js';
-import type { TunnelledCluster } from './tunnelled-cluster.js';
+import type { Site } from './site.js';
 import { Waiting } from './waiting.js';
 
 const POLL_MS = 500;
@@ -49,81 +39,38 @@ const AWAITED = { member: 'to be ready', backup: 'to record a restore point' } a
 /** What a member tells systemd while it has no leader. systemd ends it after 90 s of that. */
 const NO_QUORUM = 'waiting for a quorum';
 
-export interface DeploymentContext {
-  readonly id: string;
-  readonly invocation: Invocation;
-  readonly options: DeployOptions;
-  readonly folder: ClusterFolder;
+export interface ServicesContext {
+  readonly site: Site;
+  readonly options: Pick<DeployOptions, 'filesOnly' | 'allowsDowntime'>;
   readonly wanted: FolderContents;
   readonly facts: ReadonlyMap<string, Facts>;
-  /** By machine. */
-  readonly shells: ReadonlyMap<string, RemoteShell>;
-  readonly cluster: TunnelledCluster;
-  readonly debian: Uint8Array | undefined;
 }
 
-export class Deployment implements Performer<Step> {
-  readonly #context: DeploymentContext;
+export class Services {
+  readonly #context: ServicesContext;
+  readonly #site: Site;
+  readonly #id: string;
   /** Those that this run has written. */
   readonly #records: Map<string, DeployRecord> = new Map();
   /** The types of the alarms that were active before the first restart. */
   #oldAlarms: readonly string[] | undefined;
 
-  constructor(context: DeploymentContext) {
+  /** @param id  of this deployment */
+  constructor(context: ServicesContext, id: string) {
     this.#context = context;
+    this.#site = context.site;
+    this.#id = id;
   }
 
-  describe(step: Step): string {
-    return describeStep(step);
-  }
-
-  async perform(step: Step): Promise<readonly string[]> {
-    const { folder, cluster, debian, invocation, wanted } = this.#context;
-    switch (step.kind) {
-      case 'adopt':
-        await this.#record(step.service, {});
-        break;
-      case 'configure':
-        for (const service of step.services)
-          await replaceFile(folder.at(service.name, 'config.yml'), configOf(service));
-        break;
-      case 'snapshot': {
-        await using admin = await cluster.connect(step.service.name);
-        await saveSnapshotFile(admin.settings, invocation.host, folder.at(SNAPSHOT_FILE));
-        break;
-      }
-      case 'install':
-        await this.#whilePending(step.running, {}, () =>
-          installPackage(this.#shell(step.service), debian!, (sentence) =>
-            invocation.host.stdout.write(`${sentence}\n`),
-          ),
-        );
-        break;
-      case 'copy':
-        await this.#copy(step.service, step.files, step);
-        break;
-      case 'start':
-        await this.#start(step.services, step.awaited);
-        break;
-      case 'restart':
-        await this.#restart(step.service);
-        break;
-      case 'enable-unit':
-        await enableUnit(this.#shell(step.service), step.service);
-        break;
-      case 'enable-auth': {
-        const { ready } = await cluster.survey();
-        await using admin = await cluster.connect([...ready][0] ?? wanted.services[0]!.name);
-        return [await enableAuthentication(admin, folder, wanted.backupUser)];
-      }
-      case 'start-backup':
-        return this.#startBackup(step.service, step.isFirst);
-    }
-    return [];
+  /** @param running  the services of that machine, which need a restart afterwards */
+  install(service: Service, running: readonly Service[]): Promise<void> {
+    const { debian, host } = this.#site;
+    const report = (sentence: string): void => host.stdout.write(`${sentence}\n`);
+    return this.#whilePending(running, {}, () => installPackage(this.#shell(service), debian!, report));
   }
 
   #shell({ machine }: Service): RemoteShell {
-    return this.#context.shells.get(machine)!;
+    return this.#site.shells.get(machine)!;
   }
 
   #recordOf({ name }: Service): DeployRecord {
@@ -132,9 +79,9 @@ export class Deployment implements Performer<Step> {
     return this.#records.get(name) ?? { deployment: '', stage: 'copied', ...record, files };
   }
 
-  async #record(service: Service, change: Partial<DeployRecord>): Promise<void> {
+  async record(service: Service, change: Partial<DeployRecord>): Promise<void> {
     const before = this.#recordOf(service);
-    const record = { ...before, ...change, deployment: this.#context.id };
+    const record = { ...before, ...change, deployment: this.#id };
     const { previousConfig } = record.pending ?? {};
     assert(STAGES.indexOf(record.stage) >= STAGES.indexOf(before.stage), 'a machine forgets that its cluster may run');
     assert(
@@ -153,14 +100,14 @@ export class Deployment implements Performer<Step> {
   async #whilePending(services: readonly Service[], pending: Pending, change: () => Promise<void>): Promise<void> {
     for (const service of services) {
       const { invocation: _, ...earlier } = this.#recordOf(service).pending ?? {};
-      await this.#record(service, { pending: { ...earlier, ...pending } });
+      await this.record(service, { pending: { ...earlier, ...pending } });
     }
     await change();
     if (this.#context.options.filesOnly === undefined) return;
     // The operator restarts them, and a later run need not.
     for (const service of services) {
       const { invocation } = await unitState(this.#shell(service), service);
-      await this.#record(service, {
+      await this.record(service, {
         pending: {
           ...this.#recordOf(service).pending,
           previousConfig: undefined,
@@ -171,7 +118,7 @@ export class Deployment implements Performer<Step> {
     }
   }
 
-  async #copy(
+  async copy(
     service: Service,
     files: Service['files'],
     { stage, pending }: Pick<DeployRecord, 'stage' | 'pending'>,
@@ -180,21 +127,21 @@ export class Deployment implements Performer<Step> {
     const hashes = [...files].map(([path, content]) => [path, hashOf(content)] as const);
     const either = hashes.map(([path, hash]) => [path, [...(before[path] ?? []), hash]]);
     await this.#whilePending(pending === undefined ? [] : [service], pending ?? {}, async () => {
-      await this.#record(service, { stage, files: { ...before, ...Object.fromEntries(either) } });
+      await this.record(service, { stage, files: { ...before, ...Object.fromEntries(either) } });
       await copyFiles(this.#shell(service), service, files);
-      await this.#record(service, {
+      await this.record(service, {
         files: { ...before, ...Object.fromEntries(hashes.map(([path, hash]) => [path, [hash]])) },
       });
     });
   }
 
   /** Starts or restarts services, and waits until they and `awaited` are ready. */
-  async #start(
+  async start(
     services: readonly Service[],
     awaited: readonly Service[] = [],
-    isReady = ({ name }: Service): Promise<boolean> => this.#context.cluster.isReady(name),
+    isReady = ({ name }: Service): Promise<boolean> => this.#site.cluster.isReady(name),
   ): Promise<void> {
-    const { host, flags } = this.#context.invocation;
+    const { host, waitMs } = this.#site;
     const old = new Map<Service, string>();
     for (const service of services) {
       old.set(service, (await unitState(this.#shell(service), service)).invocation);
@@ -202,10 +149,10 @@ export class Deployment implements Performer<Step> {
     }
     const waiting = new Set([...services, ...awaited]);
     const statuses = new Map<Service, string>();
-    const wait = new Waiting(host, flags.number('wait'));
+    const wait = new Waiting(host, waitMs);
     while (waiting.size > 0) {
       const subjects = [...waiting].map((each) => {
-        const detail = statuses.get(each) ?? this.#context.cluster.problems.get(each.name);
+        const detail = statuses.get(each) ?? this.#site.cluster.problems.get(each.name);
         return `${each.name} ${AWAITED[each.role]}${detail === undefined ? '' : `: ${detail}`}`;
       });
       wait.report(subjects.join('; '));
@@ -244,13 +191,14 @@ export class Deployment implements Performer<Step> {
   }
 
   async #settle(service: Service): Promise<void> {
-    if (this.#recordOf(service).pending !== undefined) await this.#record(service, { pending: undefined });
+    if (this.#recordOf(service).pending !== undefined) await this.record(service, { pending: undefined });
   }
 
-  async #restart(service: Service): Promise<void> {
-    const { wanted, options, cluster, invocation } = this.#context;
+  async restart(service: Service): Promise<void> {
+    const { wanted, options } = this.#context;
+    const { cluster, host, waitMs } = this.#site;
     // The plan may be minutes old. A new leader may also have been elected a moment ago.
-    const wait = new Waiting(invocation.host, invocation.flags.number('wait'));
+    const wait = new Waiting(host, waitMs);
     while (!options.allowsDowntime) {
       const found = await cluster.survey();
       if (found.cluster !== undefined && keepsQuorum(wanted, found.cluster, found.ready, service)) break;
@@ -258,7 +206,7 @@ export class Deployment implements Performer<Step> {
         throw new Error('the other members no longer have a quorum, so it was not restarted. Run `kontikictl doctor`');
       }
       wait.report(`the members other than ${service.name} to have a quorum`);
-      await invocation.host.sleep(POLL_MS);
+      await host.sleep(POLL_MS);
     }
     await this.#checkAlarms();
     const isReady = async (): Promise<boolean> => {
@@ -266,14 +214,14 @@ export class Deployment implements Performer<Step> {
       await this.#checkAlarms();
       return true;
     };
-    await this.#start([service], [], isReady).catch(async (cause: Error) => {
+    await this.start([service], [], isReady).catch(async (cause: Error) => {
       throw new Error(`${cause.message}\n${await this.#putBack(service)}`, { cause });
     });
   }
 
   /** @throws Error if an alarm is active that was not before the first restart. An older one may be what is being cured */
   async #checkAlarms(): Promise<void> {
-    const usage = [...(await this.#context.cluster.usage()).values()];
+    const usage = [...(await this.#site.cluster.usage()).values()];
     if (usage.length === 0) return;
     const alarms = usage.flatMap((each) => each.alarms);
     this.#oldAlarms ??= alarms;
@@ -289,27 +237,27 @@ export class Deployment implements Performer<Step> {
     const advice = `The remaining members were not changed.${wasInstalled ? ` ${rollback}` : ''}`;
     if (pending?.previousConfig === undefined) return advice;
     try {
-      await this.#copy(service, new Map([[configPathOf(service), Buffer.from(pending.previousConfig)]]), { stage });
-      await this.#start([service]);
+      await this.copy(service, new Map([[configPathOf(service), Buffer.from(pending.previousConfig)]]), { stage });
+      await this.start([service]);
       return `${service.name} runs with its previous settings again. Correct the folder, and deploy again. ${advice}`;
     } catch (error) {
       return `Its previous settings have not helped: ${(error as Error).message.split('\n')[0]}\n${advice}`;
     }
   }
 
-  async #startBackup(service: Service, isFirst: boolean): Promise<readonly string[]> {
-    const { wanted, folder } = this.#context;
+  async startBackup(service: Service, isFirst: boolean): Promise<readonly string[]> {
+    const [{ wanted }, { folder, host }] = [this.#context, this.#site];
     const [shell, backup] = [this.#shell(service), wanted.backup!];
     // Later, a missing directory means that a disk is not mounted, unless the operator has chosen a new one.
     const isNew = isFirst || this.#recordOf(service).destination !== backup.to;
     if (isNew && service.dataDirectory !== undefined) await createBackupDirectory(shell, service.dataDirectory);
     const { previousBackup } = this.#recordOf(service).pending ?? {};
-    await this.#record(service, { destination: backup.to, pending: { isFirstStart: isFirst, previousBackup } });
+    await this.record(service, { destination: backup.to, pending: { isFirstStart: isFirst, previousBackup } });
     const nowSeconds = Number(await shell.run('date +%s'));
-    await this.#start([service], [], () => hasRecorded(shell, backup, nowSeconds)).catch(async (cause: Error) => {
+    await this.start([service], [], () => hasRecorded(shell, backup, nowSeconds)).catch(async (cause: Error) => {
       throw new Error([cause.message, ...(await this.#putBackBackup(service))].join('\n'), { cause });
     });
-    this.#context.invocation.host.stdout.write(`Reading all files of ${backup.to}\n`);
+    host.stdout.write(`Reading all files of ${backup.to}\n`);
     const sentences = [
       await verifyBackup(shell, backup.command),
       ...(isFirst ? await tryBackupKey(shell, folder, backup) : []),
@@ -325,9 +273,9 @@ export class Deployment implements Performer<Step> {
     const { variables, destination } = pending.previousBackup;
     if (variables === service.files.get(BACKUP_VARIABLES)?.toString()) return [];
     try {
-      await this.#copy(service, new Map([[BACKUP_VARIABLES, Buffer.from(variables)]]), { stage });
-      await this.#record(service, { destination });
-      await this.#start([service], [], async () => true);
+      await this.copy(service, new Map([[BACKUP_VARIABLES, Buffer.from(variables)]]), { stage });
+      await this.record(service, { destination });
+      await this.start([service], [], async () => true);
       return [`The backup was started with its previous settings again. Correct ${DEPLOY_FILE}, and deploy again.`];
     } catch (error) {
       return [`Its previous settings have not helped: ${(error as Error).message.split('\n')[0]}`];

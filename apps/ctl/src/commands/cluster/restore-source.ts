@@ -1,51 +1,27 @@
 /*
  * Opens the state that `cluster restore` restores: a point of a backup, or a snapshot.
  */
-import { existsSync } from 'node:fs';
-import { type RestoreOptions, snapshotStatus } from '@kontiki/datadir/offline';
+import { SnapshotReader, snapshotStatus } from '@kontiki/datadir/offline';
 import { shellWord } from '@kontiki/diagnosis/shell';
+import type { File } from '@kontiki/std';
+import type { FullSnapshot } from '../../backup/format/index-record.js';
 import { formatTime } from '../../backup/format-time.js';
 import { chainOf, isUrl, openDecryptor, openStorage, pointOf, scratchOf } from '../../backup/locations/open.js';
 import { fetchSnapshot } from '../../backup/locations/snapshot-object.js';
 import { BackupReader } from '../../backup/read/backup-reader.js';
 import { formatExactPoint, parsePoint } from '../../backup/read/point.js';
-import { openPoint } from '../../backup/read/restore-point.js';
+import { openPoint, type RestorePoint } from '../../backup/read/restore-point.js';
 import type { Storage } from '../../backup/storage/storage.js';
-import type { ClusterFolder } from '../../cluster-folder/cluster-folder.js';
 import { BACKUP_KEY_FILE, DEPLOY_FILE } from '../../cluster-folder/names.js';
 import type { Invocation } from '../../command-line/command.js';
 import type { Flags } from '../../command-line/flag.js';
-import { isBucket } from '../folder/deploy-settings.js';
-import type { FolderContents } from '../folder/wanted.js';
-import { remoteBackup } from '../remote/remote-backup.js';
-import type { RemoteShell } from '../remote/remote-shell.js';
+import { isBucket } from '../../deploy/folder/deploy-settings.js';
+import { remoteBackup } from '../../deploy/remote/remote-backup.js';
+import type { RestoreSource, SourceOptions } from '../../deploy/run/restored-data.js';
 
 const SNAPSHOT_NOTE =
   'Users and roles are restored as of the snapshot, so deleted users, old passwords and revoked permissions work again. ' +
   'Repeat each revocation before clients connect';
-
-/** Its files are on this machine. */
-export interface RestoreSource extends AsyncDisposable {
-  /** Names this state for good. */
-  readonly point: string;
-  readonly title: string;
-  readonly revision: number;
-  /** The least that takes the revision beyond all that the source has seen. */
-  readonly bumpRevision: number;
-  readonly notes: readonly string[];
-  readonly input: Pick<RestoreOptions, 'file' | 'opened' | 'changes' | 'skipHashCheck'>;
-}
-
-export interface SourceOptions {
-  readonly folder: ClusterFolder;
-  readonly wanted: FolderContents;
-  /** On the backup's machine, if that was reached. */
-  readonly shell: RemoteShell | undefined;
-  /** A private directory for decrypted files. */
-  readonly work: string;
-  /** What an earlier run has chosen. */
-  readonly point: string | undefined;
-}
 
 /** The flags that choose the state, as words for a shell. */
 export function requestOf(flags: Flags): string {
@@ -61,8 +37,8 @@ export function requestOf(flags: Flags): string {
 /** @throws Error if it is damaged, or the key is wrong */
 export async function openSource(invocation: Invocation, options: SourceOptions): Promise<RestoreSource> {
   const { flags } = invocation;
-  const key = options.folder.at(BACKUP_KEY_FILE);
-  if (existsSync(key)) flags.setDefault('identity-file', key);
+  const { folder } = options;
+  if (folder.has(BACKUP_KEY_FILE)) flags.setDefault('identity-file', folder.at(BACKUP_KEY_FILE));
   flags.setDefault('temp-dir', options.work);
   return flags.isSet('snapshot') ? openSnapshot(invocation, options) : openBackupPoint(flags, options);
 }
@@ -87,6 +63,7 @@ async function openSnapshot(invocation: Invocation, { point }: SourceOptions): P
       revision,
       bumpRevision: 0,
       notes: [SNAPSHOT_NOTE],
+      writer: { peerUrls: [], time: '', isForRecipient: false },
       input,
       [Symbol.asyncDispose]: dispose,
     };
@@ -105,15 +82,44 @@ async function openBackupPoint(flags: Flags, options: SourceOptions): Promise<Re
     usersFrom: flags.isSet('users-from') ? (flags.text('users-from') as 'before' | 'after') : undefined,
   });
   const { revision, timeMs, full, snapshot, changes, bumpRevision, notes, accessWarning } = found;
+  const { backup } = options.wanted;
+  // A newest snapshot that cannot be read must not prevent the restore of an older one.
+  const newest = options.needsWriter ? await membersOfNewest(reader, found).catch(() => undefined) : undefined;
+  const [written, peerUrls] = newest ?? [full, await peerUrlsIn(snapshot)];
+  const writer = {
+    peerUrls,
+    time: new Date(written.at.timeMs).toISOString(),
+    destination: !flags.isSet('from') || flags.text('from') === backup?.to ? backup?.to : undefined,
+    isForRecipient: written.file.recipients.some((each) => backup?.recipients.includes(each)),
+  };
   return {
     point: formatExactPoint(revision, found),
     title: `revision ${revision} (${formatTime(timeMs)}) of the cluster ${full.clusterId} in ${storage.location}`,
     revision,
     bumpRevision,
     notes: [...notes, ...(accessWarning === undefined ? [] : [accessWarning])],
+    writer,
     input: { file: `${storage.location}/${full.file.name}`, opened: snapshot, changes },
     [Symbol.asyncDispose]: () => found[Symbol.asyncDispose](),
   };
+}
+
+/** @returns undefined if that is the snapshot of the point */
+function membersOfNewest(
+  reader: BackupReader,
+  { full }: RestorePoint,
+): Promise<readonly [FullSnapshot, readonly string[]] | undefined> {
+  return reader.despiteDamage(async ({ records, damage }) => {
+    const newest = records.filter((each) => each.kind === 'full').findLast(({ file }) => !damage.has(file.name));
+    if (newest === undefined || newest.file.name === full.file.name) return undefined;
+    await using opened = await reader.openSnapshot(newest);
+    return [newest, await peerUrlsIn(opened.file)] as const;
+  });
+}
+
+async function peerUrlsIn(snapshot: File): Promise<readonly string[]> {
+  const rows = await SnapshotReader.table(snapshot, 'members');
+  return rows.flatMap(([, json]) => (JSON.parse(Buffer.from(json).toString()).peerURLs as string[] | null) ?? []);
 }
 
 async function storageOf(flags: Flags, { folder, wanted: { backup }, shell }: SourceOptions): Promise<Storage> {
@@ -125,12 +131,7 @@ async function storageOf(flags: Flags, { folder, wanted: { backup }, shell }: So
     if (shell === undefined) throw new Error(`the backup is on ${backup.machine}, which is unreachable: ${remedy}`);
     return remoteBackup(shell, backup.to);
   }
-  // The proxies and the instance role of the backup's machine do not apply here.
-  const variables = Object.entries(backup.command.variables).filter(([name]) => name.startsWith('AWS_'));
-  if (variables.some(([name]) => name === 'AWS_ACCESS_KEY_ID')) {
-    for (const name of ['AWS_PROFILE', 'AWS_SESSION_TOKEN']) delete process.env[name];
-  }
-  for (const [name, value] of variables) if (!/_(?:FILE|BUNDLE)$/.test(name)) process.env[name] = value;
+  (await import('../../backup/storage/s3-client.js')).useServiceVariables(backup.command.variables);
   for (const word of backup.flags) {
     const [, name, value] = /^--(s3-endpoint|s3-addressing-style)=(.*)$/.exec(word) ?? [];
     if (name !== undefined) flags.setDefault(name, value!);

@@ -1,0 +1,99 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { canCreateMachines } from '../../src/guides/machines.js';
+import { DeployedMachines, WRITER } from './deployed-machines.js';
+
+const BACKUP = '../machines/10.0.0.9/var/lib/kontiki-backup';
+const GREETING = 'kontikictl get greeting --print-value-only';
+/** Waits until the backup has the current revision. */
+const BACKED_UP = `revision=$(kontikictl get greeting --write-out json | grep -oP '"revision":\\K\\d+')
+until kontikictl backup list --from ${BACKUP} --write-out json | grep -q "\\"lastRevision\\":$revision,"; do sleep 0.5; done`;
+const lose = (...numbers: number[]) =>
+  numbers
+    .map((i) => `ssh 10.0.0.${i} systemctl kill --signal KILL kontikid; mv ../machines/10.0.0.${i}.pid ../down${i}`)
+    .join('\n');
+
+describe.skipIf(!canCreateMachines())('a disaster', () => {
+  let rig: DeployedMachines;
+  const deploy = (members: string) =>
+    rig.run(`kontikictl cluster init ${members} --backup-machine 10.0.0.9
+      echo 'promote-learners-after: 2s' >> cluster/settings.yml
+      kontikictl cluster deploy --package kontiki_1_all.deb && . cluster/admin/env && kontikictl put greeting hello`);
+  beforeEach(async () => {
+    rig = await DeployedMachines.create();
+  });
+  afterEach(() => rig[Symbol.asyncDispose]());
+
+  it('is recovered although each run is killed after one step, with every write that the survivor has', async () => {
+    await deploy('m1=10.0.0.1 m2=10.0.0.2 m3=10.0.0.3');
+    const RECOVER = 'kontikictl cluster recover --without m2,m3';
+    expect(await rig.run(RECOVER, 1)).toContain('has a leader');
+    // Without m3, m1 has each write before it is acknowledged.
+    await rig.run(
+      `${lose(3)}\nexport ETCDCTL_ENDPOINTS=https://10.0.0.1:2379\n${WRITER}\nuntil [ $(wc -l < written) -gt 2 ]; do sleep 0.1; done`,
+    );
+    await rig.run(`${lose(2)}\ntouch stop; wait $writer`);
+    await rig.run('while kontikictl endpoint health; do sleep 1; done');
+
+    const text = await rig.run(`interrupted ${RECOVER}`);
+    expect(text.match(/^Inspecting/gm)?.length).toBeGreaterThan(4);
+    const log = readFileSync(rig.on('10.0.0.1', 'var/log/kontikid.log'), 'utf8');
+    expect(log.match(/forced a new cluster/g)).toHaveLength(1);
+    const stored = (await rig.run('. cluster/admin/env; kontikictl get load/ --prefix --keys-only')).split('\n');
+    expect(stored).toEqual(expect.arrayContaining(readFileSync(rig.at('written'), 'utf8').trim().split('\n')));
+    expect(await rig.run('kontikictl cluster deploy')).toContain('Nothing to do');
+    expect(await rig.run('grep -r ^force-new cluster ../machines/10.0.0.1/var/lib/kontiki/m1', 1)).toBe('');
+    expect(await rig.run(`kontikictl backup verify --from ${BACKUP}`)).toContain('new history');
+    await rig.run(`ssh 10.0.0.1 'kontikictl verify /var/lib/kontiki/m1.data.before-recovery-*'`);
+
+    await rig.run(
+      'for i in 2 3; do mv ../down$i ../machines/10.0.0.$i.pid; ssh 10.0.0.$i rm -r /var/lib/kontiki/m$i.data; done',
+    );
+    const commands = /To add members again.*\n((?: {2}.*\n)+)/.exec(text)![1]!.trim();
+    await rig.run(commands.replace(/m(\d)=HOST/g, 'm$1=10.0.0.$1').replaceAll('\n', ' &&'));
+    expect((await rig.run('. cluster/admin/env; kontikictl member list')).match(/started.*false$/gm)).toHaveLength(3);
+  });
+
+  it('gets no second cluster from a stored folder that is older than the first', async () => {
+    await deploy('m1=10.0.0.1');
+    await rig.run('cp -a cluster stored');
+    for (const i of [2, 3])
+      await rig.run(
+        `kontikictl cluster add m${i}=10.0.0.${i} && kontikictl cluster deploy --package kontiki_1_all.deb`,
+      );
+    await rig.run(
+      `${BACKED_UP}\nssh 10.0.0.1 'systemctl stop kontikid; rm -r /var/lib/kontiki/* /var/lib/kontiki-deploy'`,
+    );
+    const RESTORE = 'kontikictl cluster restore --at latest --dir stored --overwrite';
+    expect(await rig.run(RESTORE, 1)).toMatch(/lists members on 10.0.0.2, 10.0.0.3.*accept connections/);
+    await rig.run('for i in 2 3; do ssh 10.0.0.$i systemctl disable --now kontikid; done');
+    const [, flag] = /add (--without \S+)\.$/m.exec(await rig.run(RESTORE, 1))!;
+    await rig.run(`${RESTORE} ${flag}`);
+    expect(await rig.run(`. stored/admin/env; ${GREETING}`)).toBe('hello\n');
+  });
+
+  it('is restored to the previewed point, in spite of a damaged later file, and leaves no decrypted data', async () => {
+    await deploy('m1=10.0.0.1');
+    // With a writer, the backup soon has a point that is three seconds old.
+    const preview = await rig.run(`${WRITER}
+      until kontikictl cluster restore --at 3s --replace-data 2>&1 | grep 'needs an exact one'; do sleep 1; done
+      touch stop; wait $writer; ssh 10.0.0.9 systemctl restart kontiki-backup; kontikictl put other key
+      ${BACKED_UP}`);
+    const [, command] = /run `(kontikictl cluster restore --at \d+@\S+ --replace-data)`/.exec(preview)!;
+    await rig.run(`kontikictl put greeting mistake\n${BACKED_UP}\nssh 10.0.0.9 systemctl stop kontiki-backup`);
+    await rig.run(`printf damage | dd of="$(ls -t ${BACKUP}/changes-* | head -n 1)" bs=1 seek=250 conv=notrunc`);
+
+    await rig.run(`mkdir scratch; runs=1 interrupted ${command} --temp-dir scratch`, 99);
+    await expect.poll(() => readdirSync(rig.at('scratch'))).toEqual([]);
+    expect(await rig.run(command!)).toContain('Warning: the backup runs');
+    expect(await rig.run(GREETING)).toBe('hello\n');
+    expect(await rig.run('kontikictl cluster deploy')).toContain('Nothing to do');
+
+    // Without the old data, the way back must not stop the cluster.
+    const pid = () => readFileSync(rig.on('10.0.0.1', 'kontikid.pid'), 'utf8');
+    const before = pid();
+    await rig.run(`ssh 10.0.0.1 'rm -r /var/lib/kontiki/*.before-restore-*'`);
+    expect(await rig.run('sh cluster/way-back-*.sh', 1)).toContain('there is no way back');
+    expect(pid()).toBe(before);
+  });
+});
