@@ -1,3 +1,4 @@
+import { Agent, request } from 'node:http';
 import { findChromium, ServerProcess } from '@kontiki-tools/harness';
 import { type Browser, chromium } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
@@ -66,6 +67,31 @@ describe.skipIf(launchOptions === undefined)('the console drops nothing silently
     await web.picture('clients');
     await web.page.getByLabel('connections of this browser').check();
     await see('Mozilla');
+  });
+
+  it('sorts clients by their recent requests or bytes', async () => {
+    const send = (agent: string, value: string) =>
+      new Promise((resolve, reject) => {
+        const options = { method: 'POST', agent: agents[agent], headers: { 'user-agent': agent } };
+        request(`${web.url}/v3/kv/put`, options, (response) => response.resume().on('end', resolve))
+          .on('error', reject)
+          .end(JSON.stringify({ key: btoa(agent), value: btoa(value) }));
+      });
+    const agents: Record<string, Agent> = {
+      bulky: new Agent({ keepAlive: true }),
+      chatty: new Agent({ keepAlive: true }),
+    };
+    const first = async () => {
+      await send('bulky', 'v'.repeat(100_000));
+      for (let i = 0; i < 20; i++) await send('chatty', 'v');
+      return web.page.locator('table.log tbody tr').first().textContent();
+    };
+    await web.open('#/live?tab=clients');
+    await expect.poll(first).toContain('chatty');
+    await web.picture('clients-sorted');
+    await web.page.getByRole('radio', { name: 'Bytes/s' }).press('Space');
+    await expect.poll(first).toContain('bulky');
+    for (const agent of Object.values(agents)) agent.destroy();
   });
 
   it("opens an event's own value, and returns to the paused list", async () => {
@@ -139,6 +165,33 @@ describe.skipIf(launchOptions === undefined)('the console drops nothing silently
     await web.confirm('Revoke');
     await gone('waits, place 1');
     expect([await web.stored('locks/job/ff'), await web.stored('locks/job/fe')]).toEqual([undefined, '']);
+  });
+
+  it('asks about leased keys and a doubtful format, for each file that is imported', async () => {
+    const choose = (name: string, text: string) =>
+      web.page.locator('input[type=file]').setInputFiles({ name, mimeType: '', buffer: Buffer.from(text) });
+    const kvs = [
+      { key: btoa('lock'), create_revision: 2, mod_revision: 2, version: 1, value: 'dg==', lease: 7 },
+      { key: btoa('port'), create_revision: 3, mod_revision: 3, version: 1, value: 'dg==' },
+    ];
+    await web.open('#/keys');
+    await web.click('More');
+    await web.page.getByRole('menuitem', { name: 'Import…' }).click();
+    await choose('grafana.ini', '[mail]\nname = abc#def\n');
+    await web.page.getByRole('button', { name: /^Read it as/ }).click();
+    await web.button('Write 1').waitFor();
+    await choose(
+      'etcd.json',
+      JSON.stringify({ header: { cluster_id: 1, member_id: 1, revision: 3, raft_term: 2 }, kvs, count: 2 }),
+    );
+    await see('had a lease, as locks');
+    await web.picture('import-leased');
+    await web.choose('Write them: they never expire');
+    await web.button('Write 2').waitFor();
+    await web.choose('Leave them out');
+    await web.confirm('Write 1');
+    await see('Written: 1 of 1');
+    expect([await web.stored('lock'), await web.stored('port')]).toEqual([undefined, 'v']);
   });
 
   describe('with authentication', () => {

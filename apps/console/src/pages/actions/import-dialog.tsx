@@ -14,11 +14,13 @@ import {
   planImport,
   type Store,
   showKey,
+  TransferError,
 } from '@kontiki/transfer';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { t } from '../../i18n/index.js';
 import { useSession } from '../../session/session.js';
+import { Choice } from '../../ui/choice.js';
 import { sizeText } from '../../ui/size-text.js';
 import { runJob } from '../../worker/run-job.js';
 import { ChangesPreview } from './changes-preview.js';
@@ -28,6 +30,8 @@ import { usePlan } from './use-plan.js';
 interface Source {
   readonly file?: File | undefined;
   readonly format?: FileFormat | undefined;
+  /** `undefined` until the user has been asked, and has answered. */
+  readonly skipsLeased?: boolean | undefined;
   readonly profile: string;
   /** Both as they are shown. */
   readonly stripPrefix: string;
@@ -35,6 +39,8 @@ interface Source {
 }
 
 type FilePlan = ComparedPlan & Omit<ImportFile, 'entries'>;
+
+const NO_FILE: Partial<Source> = { file: undefined, format: undefined, skipsLeased: undefined };
 
 /** Time without typing after which the file is read again. */
 const SETTLE_MS = 250;
@@ -48,6 +54,8 @@ export function ImportDialog({ folder, onClose }: { readonly folder: Key; readon
   const { result: plan } = planning;
   const change = (changes: Partial<Source>): void => setSource((before) => ({ ...before, ...changes }));
   const shared = showKey(plan?.commonPrefix ?? '');
+  const refusal = planning.error instanceof TransferError ? planning.error : undefined;
+  const settling = FILE_FORMATS.find((each) => each === refusal?.values['format']);
   const action = t('import.write', { count: plan?.count ?? 0 });
   return (
     <PlanDialog
@@ -64,6 +72,27 @@ export function ImportDialog({ folder, onClose }: { readonly folder: Key; readon
         </span>
       </p>
       <SourceFields source={source} onChange={change} />
+      {(refusal?.code === 'transfer.leased' || source.skipsLeased !== undefined) && (
+        <div class="bar">
+          {t('import.leased')}
+          <Choice
+            label={t('import.leased')}
+            options={[
+              ['true', t('import.leased.skip')],
+              ['false', t('import.leased.write')],
+            ]}
+            value={String(source.skipsLeased)}
+            onChange={(answer) => change({ skipsLeased: answer === 'true' })}
+          />
+        </div>
+      )}
+      {settling !== undefined && settling !== source.format && (
+        <div class="bar">
+          <button type="button" onClick={() => change({ format: settling })}>
+            {t('import.useFormat', { format: t(`import.format.${settling}`) })}
+          </button>
+        </div>
+      )}
       {plan !== undefined && (
         <>
           <p class="bar muted">
@@ -90,8 +119,15 @@ export function ImportDialog({ folder, onClose }: { readonly folder: Key; readon
 }
 
 async function planFile(store: Store, file: File, source: Source, planning: ActionOptions): Promise<FilePlan> {
-  const { format, profile, prefix, stripPrefix } = source;
-  const options = { name: file.name, format, profile, prefix: parseKey(prefix), stripPrefix: parseKey(stripPrefix) };
+  const { format, profile, skipsLeased, prefix, stripPrefix } = source;
+  const options = {
+    name: file.name,
+    format,
+    profile,
+    skipsLeased,
+    prefix: parseKey(prefix),
+    stripPrefix: parseKey(stripPrefix),
+  };
   checkFileSize(file.size, options);
   const entries: Entry[] = [];
   const onPart = (part: readonly Entry[]): void => void entries.push(...part);
@@ -114,9 +150,10 @@ function SourceFields({ source, onChange }: SourceFieldsProps): JSX.Element {
           // Otherwise a file that was corrected and is chosen again would be no change.
           onClick={({ currentTarget }) => {
             currentTarget.value = '';
-            onChange({ file: undefined });
+            if (source.file !== undefined) onChange(NO_FILE);
           }}
-          onChange={({ currentTarget }) => onChange({ file: currentTarget.files?.[0] })}
+          // A chosen format settles doubts about a file, so neither answer passes to the next one.
+          onChange={({ currentTarget }) => onChange({ ...(source.file && NO_FILE), file: currentTarget.files?.[0] })}
         />
       </label>
       <label class="field">

@@ -1,11 +1,20 @@
-import type { ClientsReport, ListedClient, ListedWatch } from '@kontiki/diagnosis';
+import {
+  CLIENT_ORDERS,
+  type ClientOrder,
+  type ClientsReport,
+  compareClients,
+  type ListedClient,
+  type ListedWatch,
+} from '@kontiki/diagnosis';
 import { type Key, parseKey, showKey } from '@kontiki/transfer';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import { readClients } from '../../api/clients.js';
 import { t, timeText } from '../../i18n/index.js';
+import { numberText } from '../../i18n/number-text.js';
 import { useSession } from '../../session/session.js';
 import { Check } from '../../ui/check.js';
+import { Choice } from '../../ui/choice.js';
 import { durationText } from '../../ui/duration-text.js';
 import { Filter } from '../../ui/filter.js';
 import { Loading } from '../../ui/loading.js';
@@ -13,6 +22,7 @@ import { OneLine } from '../../ui/one-line.js';
 import { usePages } from '../../ui/pager.js';
 import { usePolling } from '../../ui/polling.js';
 import { Scroller } from '../../ui/scroller.js';
+import { sizeText } from '../../ui/size-text.js';
 import { Problem } from '../../ui/task.js';
 
 const REFRESH_MS = 5000;
@@ -22,18 +32,27 @@ const PAGE_CLIENTS = 20;
 export function Clients(): JSX.Element {
   const { router, rights } = useSession();
   const key = router.route.value.params['of'] ?? '';
+  const order = CLIENT_ORDERS.find((each) => each === router.route.value.params['sort']) ?? 'requests';
   if (!rights.value.isRoot) return <p class="card">{t('clients.forbidden')}</p>;
   return (
     <>
       <div class="bar events">
         <Filter name="of" label={t('clients.key')} shortcut="/" />
+        <span class="space" />
+        <span class="muted">{t('clients.sort')}</span>
+        <Choice
+          label={t('clients.sort')}
+          options={CLIENT_ORDERS.map((each) => [each, t(`clients.${each}`)] as const)}
+          value={order}
+          onChange={(sort) => router.set({ sort }, true)}
+        />
       </div>
-      <Report key={key} name={parseKey(key)} />
+      <Report key={key} name={parseKey(key)} order={order} />
     </>
   );
 }
 
-function Report({ name }: { readonly name: Key }): JSX.Element {
+function Report({ name, order }: { readonly name: Key; readonly order: ClientOrder }): JSX.Element {
   const { gateway } = useSession();
   const { result: report, error } = usePolling((signal) => readClients(gateway, name, signal), REFRESH_MS);
   if (report === undefined) return error === undefined ? <Loading /> : <Problem error={error} />;
@@ -42,7 +61,10 @@ function Report({ name }: { readonly name: Key }): JSX.Element {
       <Problem error={error} />
       {report.key !== undefined && <KeyFacts about={report.key} members={report.members} />}
       {report.members.map((member) => (
-        <MemberClients key={member.name} member={member} />
+        <MemberClients
+          key={member.name}
+          member={{ ...member, clients: member.clients.toSorted(compareClients(order)) }}
+        />
       ))}
     </>
   );
@@ -87,11 +109,17 @@ function MemberClients({ member }: { readonly member: ClientsReport['members'][n
           <table class="log">
             <thead>
               <tr>
-                {(['address', 'user', 'agent', 'since', 'watches', 'leases'] as const).map((column) => (
-                  <th key={column} scope="col" class={column === 'agent' || column === 'since' ? 'if-wide' : undefined}>
-                    {t(`clients.${column}`)}
-                  </th>
-                ))}
+                {(['address', 'user', 'agent', 'connected', 'requests', 'bytes', 'watches', 'leases'] as const).map(
+                  (column) => (
+                    <th
+                      key={column}
+                      scope="col"
+                      class={column === 'agent' || column === 'connected' ? 'if-wide' : undefined}
+                    >
+                      {t(`clients.${column}`)}
+                    </th>
+                  ),
+                )}
               </tr>
             </thead>
             <tbody>
@@ -109,6 +137,8 @@ function MemberClients({ member }: { readonly member: ClientsReport['members'][n
 
 function ClientRow({ client }: { readonly client: ListedClient }): JSX.Element {
   const { user, userAgent, sinceMs, isClosed, watches, renewals, watchCount, pendingCount, leaseCount } = client;
+  const { recent } = client;
+  const perSecond = (count: number): number => (count * 1000) / Math.max(recent!.windowMs, 1000);
   const users = new Set([user, ...watches.map((each) => each.user), ...renewals.map((each) => each.user)]);
   return (
     <tr>
@@ -118,6 +148,8 @@ function ClientRow({ client }: { readonly client: ListedClient }): JSX.Element {
         <OneLine text={visible(userAgent)} />
       </td>
       <td class="if-wide">{isClosed ? t('clients.closed') : sinceMs > 0 && timeText(new Date(sinceMs))}</td>
+      <td>{recent ? numberText(Math.ceil(perSecond(recent.requests))) : '–'}</td>
+      <td class="size">{recent ? sizeText(Math.ceil(perSecond(recent.receivedBytes + recent.sentBytes))) : '–'}</td>
       <td>
         {watches.map((watch, at) => (
           <Watch key={at} watch={watch} />
