@@ -10,7 +10,6 @@ export { type DeletePlan, planDelete } from './actions/delete.js';
 export { type Move, planMove } from './actions/move.js';
 export type { ActionOptions, Phase, Plan, Step } from './actions/plan.js';
 export { REQUEST_OVERHEAD_BYTES, readLimits, sizeOf } from './actions/plan.js';
-export { isRefusal, isServerError } from './actions/refusals.js';
 export {
   type Comparison,
   compareRestore,
@@ -64,6 +63,7 @@ export {
   type ReadOptions,
   readImportFile,
 } from './read-file.js';
+export { isRefusal, isServerError } from './refusals.js';
 export { containsSecret, isSecretName } from './secrets.js';
 export type {
   KeyChange,

@@ -1,9 +1,9 @@
 /* Finds out from earlier revisions whether a request without a response was applied before others changed its keys. */
 
 import type { Key } from '../bytes.js';
+import { isServerError } from '../refusals.js';
 import type { Store, StoredKey } from '../store.js';
 import { type ActionOptions, isAsWanted, keysOf, type Step } from './plan.js';
-import { isServerError } from './refusals.js';
 import { readKeys } from './selection.js';
 
 /** A transaction has one revision. Further candidates are those of other clients, or of other transactions. */

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
+import { isRefusal } from '../refusals.js';
 import { MemoryStore } from '../testing/memory-store.js';
 import { planImport } from './compare.js';
 import { planMove } from './move.js';
 import { checkPrefixQuotas, orderForRoom } from './prefix-quotas.js';
-import { isRefusal } from './refusals.js';
 import { runPlan } from './run.js';
 
 const FULL = [{ prefix: 'a/', keys: 3, maxKeys: 2, bytes: 100, maxBytes: 100 }];

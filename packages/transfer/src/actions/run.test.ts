@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { exportKeys } from '../export.js';
+import { isRefusal } from '../refusals.js';
 import { MemoryStore } from '../testing/memory-store.js';
 import { planImport } from './compare.js';
 import { planDelete } from './delete.js';
 import { type Move, planMove } from './move.js';
-import { isRefusal } from './refusals.js';
 import { planRestore } from './restore.js';
 import { type Report, resumePlan, runPlan } from './run.js';
 import { selectedStore } from './selection.js';

@@ -2,6 +2,7 @@
 import type { Key } from '../bytes.js';
 import { nameOf } from '../entries.js';
 import { TransferError } from '../messages.js';
+import { exceededLimitOf, isRefusal } from '../refusals.js';
 import type { Store } from '../store.js';
 import {
   type ActionOptions,
@@ -15,7 +16,6 @@ import {
   transactionOf,
 } from './plan.js';
 import { freesRoom, isPrefixFull } from './prefix-quotas.js';
-import { exceededLimitOf, isRefusal } from './refusals.js';
 import { type ChangedKey, type DoneStep, type Review, review } from './review.js';
 import { checkLeases, isDenial, trialOf } from './trial.js';
 import { findAdded, findChangedSince, findUnequal } from './verify.js';

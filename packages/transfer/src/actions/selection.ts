@@ -1,8 +1,8 @@
 import { endOfPrefix, type Key } from '../bytes.js';
 import { TransferError } from '../messages.js';
+import { exceededLimitOf } from '../refusals.js';
 import type { KeyRange, ReadKeysOptions, Store, StoredKey } from '../store.js';
 import { type ActionOptions, readLimits } from './plan.js';
-import { exceededLimitOf } from './refusals.js';
 
 /** A key, or all keys with a prefix. The entries of a selection do not overlap. */
 export type Selected =

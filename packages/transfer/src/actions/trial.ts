@@ -2,10 +2,10 @@
 
 import { nameOf } from '../entries.js';
 import { TransferError } from '../messages.js';
+import { exceededLimitOf, isServerError } from '../refusals.js';
 import type { Store, Transaction } from '../store.js';
 import { type ActionOptions, batchesOf, type Limits, leaseToPut, type Step, transactionOf } from './plan.js';
 import { isPrefixFull } from './prefix-quotas.js';
-import { exceededLimitOf, isServerError } from './refusals.js';
 
 /** No key has it as its modification revision. */
 const NEVER = -1;

@@ -2,10 +2,10 @@
 import type { Key } from '../bytes.js';
 import { ALL_KEYS, CompactedError, findTouched, replay } from '../history/replay.js';
 import { TransferError } from '../messages.js';
+import { isServerError } from '../refusals.js';
 import type { KeyRange, Store, StoredKey } from '../store.js';
 import { type Change, isStep } from './compare.js';
 import { type ActionOptions, readLimits } from './plan.js';
-import { isServerError } from './refusals.js';
 import { compareStates, type LeaseChoices, planChanges, type RestoreOptions, type RestorePlan } from './restore.js';
 import type { DoneStep } from './review.js';
 import { bytesOf, checkHeld, rangeOf, readSelection, type Selected } from './selection.js';

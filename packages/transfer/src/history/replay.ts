@@ -1,7 +1,8 @@
 /* Replays the history of a cluster with a watch. */
-import { isServerError } from '../actions/refusals.js';
+
 import type { Key } from '../bytes.js';
 import { TransferError } from '../messages.js';
+import { isServerError } from '../refusals.js';
 import type { KeyChange, KeyRange, Store } from '../store.js';
 
 /** The revisions from `first` to `last`, both inclusive. */

@@ -23,6 +23,10 @@ export function isUrl(location: string): boolean {
   return /^[a-z][a-z\d+.-]+:\/\//i.test(location);
 }
 
+export async function isFile(path: string): Promise<boolean> {
+  return (await stat(path).catch(() => undefined))?.isFile() === true;
+}
+
 /** Files that root adds must be readable for the service, which runs as the owner of the directory. */
 function forOwnerOf(directory: string, logger: Logger): FileSystem {
   if (process.getuid?.() !== 0) return nodeFileSystem;

@@ -1,8 +1,7 @@
-import { stat } from 'node:fs/promises';
 import { restoreSnapshot } from '@kontiki/datadir/offline';
 import { formatTime } from '../../backup/format-time.js';
 import { fetchPoint } from '../../backup/locations/fetch-point.js';
-import { besideDataDirectory, pointOf } from '../../backup/locations/open.js';
+import { besideDataDirectory, isFile, pointOf } from '../../backup/locations/open.js';
 import type { Position } from '../../backup/read/find-point.js';
 import { formatExactPoint, isRelativePoint } from '../../backup/read/point.js';
 import { defaultBump } from '../../backup/read/revision-bump.js';
@@ -24,7 +23,7 @@ export const restore: Run = withReasons(async (invocation) => {
   const unused = (isIntoCluster ? DIRECTORY_FLAGS : CLUSTER_FLAGS).find((name) => flags.isSet(name));
   if (unused !== undefined)
     throw badArguments(`--${unused} ${isIntoCluster ? 'does not go with' : 'needs'} --into-cluster`);
-  if ((await stat(flags.text('from')).catch(() => undefined))?.isFile()) {
+  if (await isFile(flags.text('from'))) {
     const command = isIntoCluster ? 'kv restore --prefix PREFIX --snapshot' : 'snapshot restore';
     throw badArguments(
       `${flags.text('from')} is a file, and a backup is a directory. For a snapshot, use "${invocation.host.name} ${command} ${flags.text('from')}"`,
