@@ -76,6 +76,15 @@ describe('founding', () => {
     expect(plan(w).refusal).toContain('data of a removed member');
   });
 
+  it('starts a stopped majority although another member has lost its data', () => {
+    const w = stop(world());
+    w.machines.m3.data = undefined;
+    expect(plan(w, { start: ['m1', 'm2'] })).toMatchObject({
+      lines: ['start m1, m2'],
+      left: [expect.stringMatching(/^m3 .* has no data.*lose-a-member/)],
+    });
+  });
+
   it('enables authentication later only to finish a founding', () => {
     const w = world();
     w.cluster!.isAuthEnabled = false;

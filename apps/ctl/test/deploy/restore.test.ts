@@ -203,7 +203,7 @@ it('prints a way back that starts the old cluster if a majority of it is left, a
   const w = world();
   w.unreachable.add('m3');
   expect(restore(w, { options: { without: ['m3'] } }).wayBack).toMatch(
-    /DISCARDS EVERY WRITE[\s\S]*deploy --dir . --start m1,m2,backup\n.*still lists m3.*\n.*restart all clients/,
+    /DISCARDS EVERY WRITE[\s\S]*restart all clients.*\n.*still lists m3[\s\S]*deploy --start m1,m2,backup --dir .\n$/,
   );
 });
 
@@ -221,7 +221,7 @@ it('drops read replicas, learners and the members of --without, and stops those 
   expect(warning).toMatch(
     /m3 is left out.*stay off.*cluster add m3=HOST.*\nm4 is left out of the cluster and the folder. To add/,
   );
-  expect(wayBack).toContain('lose-the-quorum.md');
+  expect(wayBack).toMatch(/cluster recover.*\nexit 1/);
 });
 
 it.each<[string, (w: World) => unknown, Case, string]>([
@@ -274,6 +274,8 @@ describe('a folder that is older than the cluster', () => {
     const options = { overwrites: true, without: ['10.0.0.4'] };
     expect(restore(w, { found, options }).refusal).toBe('');
     const openUrls = new Set([CLIENT, PEER]);
+    const resumed = restore(w, { found: { ...found, openUrls }, options, record: { stage: 'starting' } });
+    expect(resumed.refusal).toContain('they accept connections');
     expect(restore(w, { found: { ...found, openUrls }, options }).refusal).toContain('they accept connections');
   });
 

@@ -66,6 +66,13 @@ describe.skipIf(!canCreateMachines())('a disaster', () => {
     );
     const RESTORE = 'kontikictl cluster restore --at latest --dir stored --overwrite';
     expect(await rig.run(RESTORE, 1)).toMatch(/lists members on 10.0.0.2, 10.0.0.3.*accept connections/);
+    // Without the backup's machine, only the calls of the other members show them.
+    await rig.run(`cp -a stored blind && cp -a ${BACKUP} copy && mv ../machines/10.0.0.9.pid ../down`);
+    const blind = await rig.run('kontikictl cluster restore --at latest --dir blind --from copy', 1);
+    expect(blind).toContain('m1 has been stopped again');
+    await rig.run(
+      `mv ../down ../machines/10.0.0.9.pid; ssh 10.0.0.1 'rm -r /var/lib/kontiki/* /var/lib/kontiki-deploy'`,
+    );
     await rig.run('for i in 2 3; do ssh 10.0.0.$i systemctl disable --now kontikid; done');
     const [, flag] = /add (--without \S+)\.$/m.exec(await rig.run(RESTORE, 1))!;
     await rig.run(`${RESTORE} ${flag}`);
@@ -95,5 +102,14 @@ describe.skipIf(!canCreateMachines())('a disaster', () => {
     await rig.run(`ssh 10.0.0.1 'rm -r /var/lib/kontiki/*.before-restore-*'`);
     expect(await rig.run('sh cluster/way-back-*.sh', 1)).toContain('there is no way back');
     expect(pid()).toBe(before);
+  });
+
+  it('has a way back from a restore although one member had no data', async () => {
+    await deploy('m1=10.0.0.1 m2=10.0.0.2 m3=10.0.0.3');
+    await rig.run(`${BACKED_UP}\nssh 10.0.0.3 'systemctl stop kontikid; rm -r /var/lib/kontiki/m3.data'`);
+    await rig.run('kontikictl cluster restore --at latest --replace-data && kontikictl put greeting restored');
+    expect(await rig.run('sh cluster/way-back-*.sh', 1)).toContain('m3 on 10.0.0.3 has no data, and was left alone');
+    expect(await rig.run(GREETING)).toBe('hello\n');
+    await rig.run('kontikictl cluster remove m3 && kontikictl cluster add m3=10.0.0.3 && kontikictl cluster deploy');
   });
 });

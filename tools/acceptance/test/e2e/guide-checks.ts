@@ -28,8 +28,7 @@ const BEFORE: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   },
   'back-up-and-restore.md': {
     '`backup list` prints': UPDATE_BACKUP,
-    'If the backup is in another directory':
-      'ssh 10.0.0.4 systemctl stop kontikid; kontikictl cluster deploy | grep "Nothing to do"',
+    'Skip the next steps': 'ssh 10.0.0.4 systemctl stop kontikid; kontikictl cluster deploy | grep "Nothing to do"',
     'First [fetch the backup]': UPDATE_BACKUP,
     'Name a revision, a time': UPDATE_BACKUP,
     'If an address is new': RESTORE_AGAIN,

@@ -72,12 +72,14 @@ export function describeStep(step: Step): string {
 
 /** One line for each member, with what it has now. */
 export function describeMembers({ members, services }: Wanted, found: Found): readonly string[] {
+  const clusters = new Set([...found.facts.values()].flatMap(({ data }) => data?.clusterId ?? []));
   return members.map(({ name }) => {
     const [facts, revision, log] = [found.facts.get(name), found.revisions?.get(name), found.logs?.get(name)];
     if (facts === undefined) return `  ${name} was not reached`;
     const term = log?.term === undefined ? '' : ` in term ${log.term}`;
     const data = [
       `data of ${revision === undefined ? 'an unknown revision' : `revision ${revision}`}`,
+      ...(clusters.size > 1 ? [`of the cluster ${facts.data?.clusterId?.toString(16)}`] : []),
       ...(log?.index === undefined ? [] : [`with the last index ${log.index}${term}`]),
       ...(log?.problem === undefined ? [] : [`which cannot be used: ${log.problem}`]),
     ];

@@ -57,19 +57,23 @@ export function urlsToProbe(situation: Situation): readonly string[] {
   return [...absentMembers(situation).map(({ peerUrl }) => peerUrl), ...strangersOf(situation).map(({ url }) => url)];
 }
 
-/** Refuses a folder that is older than the cluster, whose other members would go on as a second cluster. */
-export function strangerRefusals(situation: Situation, without: readonly string[]): readonly string[] {
+/**
+ * Refuses a folder that is older than the cluster, whose other members would go on as a second cluster.
+ *
+ * @param without  `undefined` if only members that are seen to run count
+ */
+export function strangerRefusals(situation: Situation, without: readonly string[] | undefined): readonly string[] {
   const { wanted, found } = situation;
   const strangers = strangersOf(situation);
   const hostsOf = (all: readonly Stranger[]): string[] => [...new Set(all.map(({ url }) => hostOf(url)))];
   const running = strangers.filter(({ url }) => found.openUrls?.has(url));
-  const unnamed = strangers.filter(({ url, isNewer }) => isNewer && !without.includes(hostOf(url)));
+  const unnamed = strangers.filter(({ url, isNewer }) => isNewer && without?.includes(hostOf(url)) === false);
   const [first] = [...running, ...unnamed];
   if (first === undefined) return [];
   const lists = (all: readonly Stranger[]): string =>
     `${first.witness} lists members on ${hostsOf(all).join(', ')}, which this folder lacks`;
   if (running.length === 0) {
-    const flag = `--without ${[...new Set([...without, ...hostsOf(unnamed)])].join()}`;
+    const flag = `--without ${[...new Set([...without!, ...hostsOf(unnamed)])].join()}`;
     return [
       `${lists(unnamed)}. Use the latest copy of the folder. If this one is all that is left, make sure that those machines stay off, and add ${flag}`,
     ];

@@ -127,6 +127,8 @@ export interface Usage {
   readonly alarms: readonly string[];
   readonly hasLeader: boolean;
   readonly isLearner: boolean;
+  /** Whether it was restored alone, and refuses clients because members of another cluster call it. */
+  readonly hasRival: boolean;
   readonly revision: number | undefined;
   readonly committedIndex: number | undefined;
 }

@@ -8,7 +8,7 @@ import type { DeployOptions, Found, Wanted } from './model.js';
 import { planNewCluster } from './new-cluster.js';
 import { configureSteps, updateSteps } from './package-and-files.js';
 import { refusalsOf } from './refusals.js';
-import { type Situation, situationOf } from './situation.js';
+import { type Situation, situationOf, type Target } from './situation.js';
 import { type Outcome, type Phase, type Plan, planPhases, type Step } from './steps.js';
 
 const isFull = ({ options }: Situation): boolean => options.filesOnly === undefined;
@@ -24,7 +24,26 @@ const PHASES: readonly Phase<Situation>[] = [
 ];
 
 export function planDeployment(wanted: Wanted, found: Found, options: DeployOptions): Plan {
-  return planPhases(PHASES, situationOf(wanted, found, options));
+  const situation = situationOf(wanted, found, options);
+  const empty = emptyBystanders(situation);
+  const isKept = (target: Target): boolean => !empty.includes(target);
+  const plan = planPhases(PHASES, {
+    ...situation,
+    targets: situation.targets.filter(isKept),
+    members: situation.members.filter(isKept),
+  });
+  const left = empty.map(
+    ({ title }) =>
+      `${title} has no data, and was left alone. Mount its disk, or replace it: see docs/guides/lose-a-member.md`,
+  );
+  return { ...plan, left: [...plan.left, ...left] };
+}
+
+/** A member that has lost its data is replaced with a quorum, so it must not keep the others from starting. */
+function emptyBystanders({ members, cluster, isFounded, options: { start = [] } }: Situation): readonly Target[] {
+  const startsData = members.some(({ service, facts }) => start.includes(service.name) && facts.data !== undefined);
+  if (!isFounded || cluster !== undefined || !startsData) return [];
+  return members.filter(({ service, facts }) => facts.data === undefined && !start.includes(service.name));
 }
 
 function prepare({ wanted, targets, members, unreachable, isFounded, cluster }: Situation): Outcome {

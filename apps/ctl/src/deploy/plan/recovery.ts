@@ -168,7 +168,8 @@ function restart({ record, survivor }: Recovery): Outcome {
 
 function dropOthers({ situation, record, others }: Recovery): Outcome {
   const { steps = [], warnings = [] } = setAside(others, situation.found, REMOVED + record.id);
-  const absent = absentMembers(situation).map(({ name }) => name);
+  const isAddress = (word: string): boolean => !record.dropped.includes(word);
+  const absent = [...absentMembers(situation).map(({ name }) => name), ...record.without.filter(isAddress)];
   const stayOff = `The old machines of ${absent.join(', ')} must stay off until their data is deleted, because they could serve the old cluster`;
   return {
     steps: [...steps, ...dropSteps(situation, record.dropped, record.id)],

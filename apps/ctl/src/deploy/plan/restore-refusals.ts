@@ -43,7 +43,7 @@ export function machineRefusals(
       const remedy = remedyWithout(name, record);
       return `${name} ${cause}, and may still run the old cluster. If its machine is gone for good, ${remedy}`;
     }),
-    ...(isSending ? secondClusterRefusals(situation, without) : []),
+    ...(isSending ? secondClusterRefusals(situation, without) : strangerRefusals(situation, undefined)),
     ...kept.flatMap((target) => {
       const reason =
         refusalToReplace(target, situation) ??

@@ -41,6 +41,8 @@ export async function inspect(shell: RemoteShell, service: Service, debian?: Uin
   const answers = await ask(shell, {
     ...Object.fromEntries(paths.map((path) => [`hash ${path}`, ['hash_of', path]])),
     ...Object.fromEntries(readable.map((path) => [`text ${path}`, ['text_of', path]])),
+    // A folder without a certificate for the backup must still see whose backup the machine has.
+    ca: ['text_of', `${service.directory}/ca.crt`],
     record: ['text_of', `${RECORDS}/${role}.json`],
     unit: ['unit_state', UNITS[role]],
     missing: ['missing', PROGRAMS[role]],
@@ -56,6 +58,7 @@ export async function inspect(shell: RemoteShell, service: Service, debian?: Uin
   const text = (name: string): string => answers.get(name)?.toString() ?? '';
   const present = paths.filter((path) => text(`hash ${path}`) !== '');
   const texts = new Map(readable.filter((path) => present.includes(path)).map((path) => [path, text(`text ${path}`)]));
+  if (text('ca') !== '') texts.set(`${service.directory}/ca.crt`, text('ca'));
   // A file that no member can read has no settings. Its hash still shows that it was edited.
   if (!isValidConfig(texts.get(configPathOf(service)))) texts.delete(configPathOf(service));
   const isLoaded = !text('unit').includes('LoadState=not-found');

@@ -27,6 +27,7 @@ import {
   restartUnit,
   writeRecord,
 } from '../remote/machine.js';
+import { stopUnit } from '../remote/member-data.js';
 import type { RemoteShell } from '../remote/remote-shell.js';
 import { hasRecorded, tryBackupKey, verifyBackup } from './backup-checks.js';
 import type { Site } from './site.js';
@@ -162,6 +163,7 @@ export class Services {
         const isNew = invocation !== '' && invocation !== old.get(service);
         if (isNew && state === 'starting' && status && status !== 'stopping') statuses.set(service, status);
         if (state === 'active') statuses.delete(service);
+        if (isNew && service.role === 'member' && waiting.size === 1) await this.#checkNoRival(service);
         if (isNew && (state === 'crashed' || state === 'stopped')) {
           const advice = statuses.get(service) === NO_QUORUM && (await this.#peerAdvice(service));
           throw await this.#failure(service, advice ? `has ended while ${NO_QUORUM}. ${advice}` : 'has exited');
@@ -178,6 +180,17 @@ export class Services {
         }
       }
     }
+  }
+
+  /** A member that is left running would serve a second cluster as soon as the network cuts it off from the first. */
+  async #checkNoRival(service: Service): Promise<void> {
+    const { name } = service;
+    if (!(await this.#site.cluster.usage([name])).get(name)?.hasRival) return;
+    await stopUnit(this.#shell(service), service);
+    throw new Error(
+      `members of another cluster still run and list ${name}, so the folder is older than that cluster. ${name} has been stopped again. ` +
+        `To keep that cluster, give this restore up, and replace ${name} from the latest copy of the folder. Otherwise stop its members for good`,
+    );
   }
 
   /** Tries the other members' peer ports from the machine of a member that finds no quorum. */
