@@ -188,7 +188,11 @@ export class FakeSite implements Disposable {
     });
     const usageOf = (machine: FakeMachine): Usage => ({
       ...{ quota: { usedBytes: 0, limitBytes: 2 ** 31 }, memory: { usedBytes: 0, limitBytes: Infinity }, alarms: [] },
-      ...{ hasLeader: this.hasLeader(machine), isLearner: machine.data!.learners.includes(machine.data!.id) },
+      ...{
+        hasRival: false,
+        hasLeader: this.hasLeader(machine),
+        isLearner: machine.data!.learners.includes(machine.data!.id),
+      },
       ...{ revision: machine.data!.revision, committedIndex: machine.data!.index },
     });
     const call = async (name: string, { ID }: { ID?: bigint }) => {

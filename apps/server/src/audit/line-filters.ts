@@ -15,6 +15,11 @@ export interface AuditLine {
   readonly keys?: readonly string[];
 }
 
+/** @returns 0 if the line has no time */
+export function timeMsOf({ time = '' }: AuditLine): number {
+  return Date.parse(time) || 0;
+}
+
 export interface LineFilter {
   /** @returns what the search shows of a line; `undefined` if it does not match */
   select(text: string): AuditLine | undefined;

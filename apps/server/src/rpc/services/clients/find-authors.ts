@@ -1,7 +1,7 @@
 import { hexId } from '@kontiki/cluster';
 import { RpcError } from '@kontiki/daemon/grpc';
 import { errors, type kontiki } from '@kontiki/proto';
-import type { AuditLine } from '../../../audit/line-filters.js';
+import { type AuditLine, timeMsOf } from '../../../audit/line-filters.js';
 import type { AuditPage, AuditProblem } from '../../../audit/search.js';
 
 /** Must search the audit log of the query's `member`, and return an `AuditPage` or an `AuditProblem` as JSON. */
@@ -33,11 +33,11 @@ export async function findAuthors(
   if (revisions.length > 0) await Promise.all(memberIds.map(searchMember));
   const authors = lines
     .filter((line) => !lines.some((other) => other !== line && other.revision === line.revision))
-    .map(({ revision = 0, user = '', from = '', time = '' }) => ({
-      revision,
-      user,
-      address: from,
-      timeMs: Date.parse(time) || 0,
+    .map((line) => ({
+      revision: line.revision ?? 0,
+      user: line.user ?? '',
+      address: line.from ?? '',
+      timeMs: timeMsOf(line),
     }));
   return { authors, lacksLog };
 }
