@@ -151,6 +151,16 @@ it('kv undo takes back one delete that history names, and lists the keys that we
   expect(await keysIn('one/')).toEqual({ a: 'new@0', b: 'new@0', c: 'old@0' });
 });
 
+it('a snapshot brings back no key that others have deleted since the compaction', async () => {
+  await write(put('late/a', 'old'), put('late/b', 'old'));
+  await ctl(`snapshot save ${folder}/late.db`);
+  await ctl(`compaction ${await write(del('late/a'), del('late/b'))}`);
+  for (const operation of [put('late/b', 'theirs'), del('late/b')]) await write(operation);
+  const { stdout } = await ctl(`kv restore --prefix late/ --snapshot ${folder}/late.db --skip-existing --apply`);
+  expect(stdout).toMatch(/since the compaction.*: 1\n {2}late.b/);
+  expect(await keysIn('late/')).toEqual({ a: 'old@0' });
+});
+
 it('diff and plans show the changed line, put losses first, and mark what they cut', async () => {
   const text = (line: string) => `${'same\n'.repeat(1000)}${line}\n${'same\n'.repeat(20)}`;
   const many = Array.from({ length: 60 }, (_, i) => `plan/a${i}`);

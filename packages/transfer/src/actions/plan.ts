@@ -65,6 +65,8 @@ export interface Plan {
   readonly folders: readonly Key[];
   /** The step that would take such a key along; `undefined` if the key was there before, and needed none. */
   readonly stepFor?: (added: Key) => Step | undefined;
+  /** Present if a missing key must stay so when others make and delete it after this revision. No condition sees that. */
+  readonly untouchedAt?: number | undefined;
   readonly grantLease?: (id: string) => Promise<void>;
 }
 

@@ -85,6 +85,7 @@ export async function planRestore(store: Store, restore: Restore, options: Resto
     ...plan,
     counts: countsOf(found.changes.filter(({ key }) => !touched.has(key))),
     changedSince: [...touched].sort(),
+    untouchedAt: seenAt,
     equal,
     folders: deletesLater ? foldersOf(selection) : [],
     stepFor: (key) => (existed.has(key) ? undefined : { key, value: undefined, expected: 'any' }),
@@ -180,8 +181,9 @@ function inOrderOfWriting(steps: readonly Change[]): readonly Change[] {
   const puts = steps.filter(({ value }) => value !== undefined).sort((a, b) => a.createRevision! - b.createRevision!);
   const places = new Map(puts.map(({ key }, place) => [key, place]));
   const ranked = steps.map((step) => {
-    const last = step.needs?.reduce((most, key) => Math.max(most, places.get(key)!), -1) ?? puts.length;
-    return { step, rank: places.get(step.key) ?? last + 0.5 };
+    const last = step.needs?.reduce((most, key) => Math.max(most, places.get(key)!), -1);
+    const place = places.get(step.key);
+    return { step, rank: place === undefined ? (last ?? puts.length) + 0.5 : Math.max(place, (last ?? -1) + 0.5) };
   });
   return ranked.sort((a, b) => a.rank - b.rank).map(({ step }) => step);
 }

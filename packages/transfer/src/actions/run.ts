@@ -18,7 +18,7 @@ import {
 import { freesRoom, isPrefixFull } from './prefix-quotas.js';
 import { type ChangedKey, type DoneStep, type Review, review } from './review.js';
 import { checkLeases, isDenial, trialOf } from './trial.js';
-import { findAdded, findChangedSince, findUnequal } from './verify.js';
+import { findAdded, findChangedSince, findUnequal, takeBackOvertaken } from './verify.js';
 
 /** After so many conflicts a transaction is halved, so that a busy key does not hold up the others. */
 const MAX_BATCH_ATTEMPTS = 3;
@@ -104,7 +104,7 @@ class Run {
   readonly #plan: Plan;
   readonly #options: RunOptions;
   readonly #skipsChanged: boolean;
-  readonly #done: DoneStep[];
+  #done: DoneStep[];
   readonly #doneKeys: Set<Key>;
   readonly #changed: ChangedKey[];
   /** The next one is the last. A batch leaves only when it is known what has become of its steps. */
@@ -348,6 +348,10 @@ class Run {
   }
 
   async #verify(): Promise<readonly Key[]> {
+    const takenBack = await takeBackOvertaken(this.#store, this.#plan, this.#done);
+    this.#done = this.#done.filter((each) => !takenBack.has(each));
+    this.#doneCount -= takenBack.size;
+    for (const { step } of takenBack) this.#changed.push({ key: step.key, reason: 'deleted', canInclude: true, step });
     const open = [...this.#left(), ...this.#changed.map(({ step }) => step)];
     const changedSince = await findChangedSince(this.#store, this.#plan, { done: this.#done, open }, this.#options);
     await this.#findUnplanned({ onProgress: (_, done, total) => this.#options.onProgress?.('verifying', done, total) });

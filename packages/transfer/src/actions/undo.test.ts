@@ -171,3 +171,35 @@ it('finishes an undo of a move that was interrupted', async () => {
 it('refuses a revision of the future', async () => {
   await expect(readWrites(new MemoryStore(), 2)).rejects.toMatchObject({ code: 'transfer.undo.future' });
 });
+
+it('leaves a key deleted that others make and delete again while it runs', async () => {
+  const store = new MemoryStore().put(pairs(3));
+  const writes = await written(store, await planDelete(store, [{ folder: 'a/' }]));
+  const plan = await planUndo(store, { writes, ...CHOICES });
+  store.put([['a/1001', 'theirs']]).delete('a/1001');
+  const report = await runPlan(store, plan);
+  expect([...store.content.keys()].sort()).toEqual(['a/1000', 'a/1002']);
+  expect(report).toMatchObject({ done: 2, total: 3, changed: [{ key: 'a/1001', reason: 'deleted' }] });
+  expect((await resumePlan(store, report, 'with')).ending).toBe('complete');
+  expect(store.content.size).toBe(3);
+});
+
+it.each(['never', 'before the plan', 'after the plan'])(
+  'keeps a value that was moved onto an existing key, if its old name is taken (%s)',
+  async (when) => {
+    const store = new MemoryStore().put([['current', 'old']]).put([['pending', 'v']]);
+    const revision = store.commit({
+      conditions: [],
+      operations: [
+        { type: 'delete', key: 'pending' },
+        { type: 'put', key: 'current', value: 'v', lease: '' },
+      ],
+    })!;
+    if (when === 'before the plan') store.put([['pending', 'theirs']]);
+    const plan = await planUndo(store, { writes: await readWrites(store, revision), ...CHOICES });
+    if (when === 'after the plan') store.put([['pending', 'theirs']]);
+    await resumePlan(store, await runPlan(store, plan), 'without');
+    const expected = when === 'never' ? { current: 'old', pending: 'v' } : { current: 'v', pending: 'theirs' };
+    expect(Object.fromEntries(store.content)).toEqual(expected);
+  },
+);

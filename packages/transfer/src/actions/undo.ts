@@ -1,6 +1,6 @@
 /* Plans to take writes back: those of an action, or those of one revision. */
 import type { Key } from '../bytes.js';
-import { ALL_KEYS, CompactedError, findTouched, replay } from '../history/replay.js';
+import { ALL_KEYS, CompactedError, currentRevision, findTouched, replay } from '../history/replay.js';
 import { TransferError } from '../messages.js';
 import { isServerError } from '../refusals.js';
 import type { KeyRange, Store, StoredKey } from '../store.js';
@@ -27,7 +27,7 @@ export interface Undo extends LeaseChoices {
 }
 
 export interface UndoPlan extends RestorePlan {
-  /** The created keys that are not deleted, because they may hold the value of a deleted key that does not come back. */
+  /** The keys that are not deleted or overwritten, because they may hold the value of a deleted key that does not come back. */
   readonly kept: readonly Key[];
 }
 
@@ -95,6 +95,7 @@ export async function planUndo(store: Store, undo: Undo, options: RestoreOptions
   try {
     const written = await readWritten(store, undo.writes, reading);
     const selection = [...written.keys()].map((key) => ({ key }));
+    const untouchedAt = selection[0] && (await currentRevision(store, selection[0].key));
     const present = new Map((await readSelection(store, selection, reading)).map((kv) => [kv.key, kv]));
     const absent = new Map<Key, number>();
     for (const [key, { kind, revision }] of written)
@@ -116,9 +117,9 @@ export async function planUndo(store: Store, undo: Undo, options: RestoreOptions
     }
     const states = { ...undo, limits, earlier, present, deletesLater: true, movedTo: findMoved(written, present) };
     const found = await compareStates(store, states, options);
-    const { changes, kept } = guardDeletes(found.changes, written);
+    const { changes, kept } = guardMoved(found.changes, written, present);
     const plan = await planChanges(store, limits, { ...found, changes }, { ...undo, ...options });
-    return { ...plan, changedSince: changedSince.sort(), kept };
+    return { ...plan, changedSince: changedSince.sort(), kept, untouchedAt };
   } catch (error) {
     throw explained(error);
   }
@@ -178,17 +179,32 @@ function findMoved(written: ReadonlyMap<Key, Written>, present: ReadonlyMap<Key,
   return moved;
 }
 
-/** Lets a created key be deleted only after its sources are back, so that no moved value ends up in neither place. */
-function guardDeletes(
+/** Lets a key lose a moved value only after its sources are back, so that the value does not end up in neither place. */
+function guardMoved(
   all: readonly Change[],
   written: ReadonlyMap<Key, Written>,
+  present: ReadonlyMap<Key, StoredKey>,
 ): { readonly changes: readonly Change[]; readonly kept: readonly Key[] } {
+  const deletedByValue = new Map<string, Key[]>();
+  for (const [key, { kind, before }] of written) {
+    if (kind !== 'deleted' || before === undefined) continue;
+    if (!deletedByValue.has(before.value)) deletedByValue.set(before.value, []);
+    deletedByValue.get(before.value)!.push(key);
+  }
   const back = new Map(all.flatMap((change) => (change.value === undefined ? [] : [[change.key, change] as const])));
   const changes: Change[] = [];
   const kept: Key[] = [];
   for (const change of all) {
     const { revision, sources } = written.get(change.key)!;
-    if (change.kind !== 'deleted') changes.push(change);
+    if (change.kind === 'changed') {
+      // A move onto an existing key. Any one source keeps the value.
+      const equal =
+        deletedByValue.get(present.get(change.key)!.value)?.filter((key) => written.get(key)!.revision === revision) ??
+        [];
+      const source = equal.find((key) => back.has(key));
+      if (equal.length > 0 && source === undefined) kept.push(change.key);
+      else changes.push(source !== undefined && isStep(back.get(source)!) ? { ...change, needs: [source] } : change);
+    } else if (change.kind !== 'deleted') changes.push(change);
     else if (sources?.every((key) => back.has(key) && written.get(key)!.revision === revision))
       changes.push({ ...change, needs: sources.filter((key) => isStep(back.get(key)!)) });
     else kept.push(change.key);

@@ -65,27 +65,34 @@ export async function* replay(
   throw new TransferError('transfer.history.ended');
 }
 
+/** @param key  one that the user may read */
+export async function currentRevision(store: Pick<Store, 'range'>, key: Key): Promise<number> {
+  return (await store.range(key, `${key}\0`, { limit: 1, keysOnly: true })).revision;
+}
+
 /**
  * Finds the keys that were written or deleted after a revision. A key that is absent now may have been put and deleted
  * again, which no read shows.
  *
  * @param since  the revision for each key
+ * @param until  for each key, a revision from which on its changes do not count
  */
 export async function findTouched(
   store: History & Pick<Store, 'range'>,
   since: ReadonlyMap<Key, number>,
   options: ReplayOptions,
+  until?: ReadonlyMap<Key, number>,
 ): Promise<ReadonlySet<Key>> {
   const touched = new Set<Key>();
   const keys = [...since.keys()].sort();
   if (keys.length === 0) return touched;
   const first = [...since.values()].reduce((a, b) => Math.min(a, b)) + 1;
-  const { revision: last } = await store.range(keys[0]!, `${keys[0]}\0`, { limit: 1, keysOnly: true });
+  const last = await currentRevision(store, keys[0]!);
   const search = async (part: readonly Key[]): Promise<void> => {
     const range = { from: part[0]!, end: `${part.at(-1)}\0` };
     try {
       for await (const { key, revision } of replay(store, range, { first, last }, options))
-        if (revision > (since.get(key) ?? last)) touched.add(key);
+        if (revision > (since.get(key) ?? last) && revision < (until?.get(key) ?? Infinity)) touched.add(key);
     } catch (error) {
       // The user may not read some of the keys between these.
       if (part.length === 1 || !isServerError(error, 'PermissionDenied')) throw error;

@@ -33,9 +33,9 @@ const UNDO_DESCRIPTION = `
 Reverts the keys that a revision has created, changed or deleted, in all folders. "history" lists the revisions. Keys that
 anybody has touched since are left as they are, and listed. Without --apply, the command only prints its plan.
 
-A created key is deleted only if all keys that the revision has deleted come back, so a moved value is never lost. A user
-who may not read all keys needs --prefix. Leases are treated as in "kv restore". Repeating the command resumes an
-interrupted undo.
+A key keeps a value that the revision has moved there unless its old name comes back. With --prefix, which a user who may
+not read all keys needs, a move from outside is not seen, and no key is deleted. Leases are treated as in "kv restore".
+Repeating the command resumes an interrupted undo.
 `;
 
 const APPLY: Flag = { name: 'apply', type: 'bool', usage: 'write the changes' };

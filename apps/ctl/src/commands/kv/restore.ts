@@ -1,11 +1,11 @@
-import { planRestore, type SavedKey, type Selected } from '@kontiki/transfer';
+import { planRestore, rangeOf, type SavedKey, type Selected, type Store } from '@kontiki/transfer';
 import type { Invocation, Run } from '../../command-line/command.js';
 import { badArguments } from '../../process/exit.js';
 import { failedWith } from '../../session/error-kinds.js';
 import { oldestRevision } from '../../session/key-history.js';
 import { keyOrPrefix } from '../key-or-prefix.js';
 import { withSession } from '../with-session.js';
-import { afterCompaction, carryOut, leaseChoicesOf } from './carry-out.js';
+import { afterCompaction, carryOut, keyList, leaseChoicesOf } from './carry-out.js';
 import { connectedStore, onConflictOf } from './flag-values.js';
 import { SNAPSHOT_FLAGS } from './snapshot-flags.js';
 
@@ -23,7 +23,8 @@ export const restore: Run = async (invocation) => {
   if (deletesLater && skipsExisting)
     throw badArguments('--skip-existing never deletes a key: leave out either it or --delete-newer');
   const onConflict = onConflictOf(flags, skipsExisting);
-  const source = flags.isSet('snapshot') ? await readSnapshot(invocation, target) : revision;
+  const snapshot = flags.isSet('snapshot') ? await readSnapshot(invocation, target) : undefined;
+  const source = snapshot?.keys ?? revision;
   const choices = { selection: [target], source, deletesLater, skipsExisting, ...leaseChoicesOf(flags) };
 
   await withSession(invocation, async (connected) => {
@@ -31,14 +32,23 @@ export const restore: Run = async (invocation) => {
     const { count, counts, later, leased, expired, tooLarge } = await carryOut(invocation, store, {
       name: 'restore',
       onConflict,
-      plan: (options) => planRestore(store, choices, options),
+      async plan(options) {
+        const seenAt = snapshot && skipsExisting ? await compactedAfter(store, target, snapshot.revision) : undefined;
+        return planRestore(store, { ...choices, ...(seenAt !== undefined && { seenAt }) }, options);
+      },
       async remedyFor(error) {
         if (!failedWith(error, 'Compacted')) return '';
         const oldest = await oldestRevision(store, target, revision);
         return `${oldest === undefined ? '' : `. The history begins at revision ${oldest}`}${afterCompaction(host.name)}`;
       },
-      notesOn: ({ later, counts: { changed } }) => [
-        ...(later > 0 && !deletesLater ? [`Newer keys that are kept without --delete-newer: ${later}`] : []),
+      notesOn: ({ later, counts: { changed }, changedSince }) => [
+        ...keyList(
+          'Left as they are, because they have changed since the compaction; "kv undo" takes such a change back',
+          changedSince,
+        ),
+        ...(later > 0 && !deletesLater && !skipsExisting
+          ? [`Newer keys that are kept without --delete-newer: ${later}`]
+          : []),
         ...(changed > 0 && skipsExisting
           ? [`Different keys that are kept because of --skip-existing: ${changed}`]
           : []),
@@ -52,9 +62,23 @@ export const restore: Run = async (invocation) => {
   });
 };
 
-async function readSnapshot(invocation: Invocation, target: Selected): Promise<readonly SavedKey[]> {
-  const { readSnapshotKeys } = await import('../../backup/snapshot-keys.js');
-  const { keys, revision } = await readSnapshotKeys(invocation, target);
-  invocation.host.stdout.write(`Comparing with revision ${revision} of the snapshot\n`);
-  return keys;
+async function readSnapshot(
+  invocation: Invocation,
+  target: Selected,
+): Promise<{ readonly keys: readonly SavedKey[]; readonly revision: number }> {
+  const snapshot = await (await import('../../backup/snapshot-keys.js')).readSnapshotKeys(invocation, target);
+  const content = snapshot.keys.length === 0 ? ', which has no such key' : '';
+  invocation.host.stdout.write(`Comparing with revision ${snapshot.revision} of the snapshot${content}\n`);
+  return snapshot;
+}
+
+/**
+ * The snapshot stands in only for what a compaction has removed. What the history still shows, others did afterwards.
+ *
+ * @returns the revision at which the history begins, if that is after `revision`
+ */
+async function compactedAfter(store: Store, target: Selected, revision: number): Promise<number | undefined> {
+  const { from, end } = rangeOf(target);
+  const { revision: current } = await store.range(from, end, { limit: 1, keysOnly: true });
+  return current > revision ? oldestRevision(store, target, revision) : undefined;
 }

@@ -37,7 +37,7 @@ export const undo: Run = async (invocation) => {
         ...keyList(`Left as they are, because they were touched after revision ${revision}`, changedSince),
         ...keyList(
           folder === ''
-            ? 'Not deleted, because they may hold the value of a key that does not come back'
+            ? 'Kept, because they may hold the value of a key that does not come back'
             : 'Not deleted with --prefix, because they may hold the value of a key outside it',
           kept,
         ),
