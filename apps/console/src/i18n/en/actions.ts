@@ -138,8 +138,7 @@ export const actions = {
   'undo.count': 'Undo {count}',
   'undo.explained':
     'Keys get the values and leases that they had before the change, and the keys that it created are deleted.',
-  'undo.kept':
-    'Keys that the change created, and that stay because they may hold the value of a key that does not come back: {count}',
+  'undo.kept': 'Keys that stay as they are, because they may hold the value of a key that does not come back: {count}',
   'undo.leased':
     'Keys that had a lease and are now deleted or have another one. They are left out unless you choose otherwise: {count}',
   'undo.partial':

@@ -135,7 +135,7 @@ export const actions: Readonly<Record<keyof typeof english, string>> = {
   'undo.before': '更改之前',
   'undo.count': '撤销 {count} 个',
   'undo.explained': '键将恢复为更改之前的值和租约，此更改创建的键将被删除。',
-  'undo.kept': '此更改创建的键中，因可能保存着某个无法恢复的键的值而保留的：{count}',
+  'undo.kept': '因可能保存着某个无法恢复的键的值而保持不变的键：{count}',
   'undo.leased': '曾带有租约、现已删除或带有其他租约的键，除非另行选择，否则不恢复：{count}',
   'undo.partial': '只撤销此文件夹中的更改：您无权读取所有键，或该修订版本的键过多。',
   'undo.recreateLeased': '连同租约一起恢复：其中的锁会再次阻塞其他客户端，当前持有者将失去该锁',

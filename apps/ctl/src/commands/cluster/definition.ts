@@ -221,7 +221,9 @@ export const clusterCommand: Command = {
       examples: 'kontikictl cluster recover --without m2,m3',
       flags: [DIR, ...RECOVER_FLAGS, PACKAGE, ALLOW_DOWNGRADE, OVERWRITE, DRY_RUN, SSH_USER, WAIT],
       check: (args) =>
-        args.length === 0 ? undefined : 'it chooses the survivor itself: name lost members as in --without m2,m3',
+        args.length === 0
+          ? undefined
+          : 'it takes no arguments, and chooses the survivor: name lost members as in --without m2,m3',
       load: async () => explained((await import('./recover.js')).recover),
     },
   ],
