@@ -103,11 +103,11 @@ export class GuideSession {
   async end(): Promise<void> {
     clearTimeout(this.#timer);
     process.off('exit', this.#kill);
-    await endSession(this.#bash.pid!);
+    await endSession(this.#bash.pid!, this.#sandbox.env['PATH']!);
   }
 
   readonly #kill = (): void => {
-    killSession(this.#bash.pid!);
+    killSession(this.#bash.pid!, this.#sandbox.env['PATH']!);
   };
 
   async #compare(expected: NonNullable<Step['expected']>): Promise<void> {

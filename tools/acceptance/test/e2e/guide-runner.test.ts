@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -106,4 +107,15 @@ it('other machines may not be named', async () => {
   await expect(run(['```sh', 'curl http://127.0.0.1:2379 https://192.0.2.1/', '```'])).rejects.toThrow(
     'small.md:2: names another machine',
   );
+});
+
+it('ends a process that has left the session, as the services of a deployment do', async () => {
+  const mark = `60.${process.pid}`;
+  await run([
+    '```sh',
+    `setsid sh -c 'touch left; exec sleep ${mark}' &`,
+    'until [ -e left ]; do sleep 0.05; done',
+    '```',
+  ]);
+  expect(spawnSync('sh', ['-c', 'cat /proc/[0-9]*/cmdline']).stdout.toString()).not.toContain(mark);
 });
