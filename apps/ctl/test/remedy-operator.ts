@@ -59,6 +59,7 @@ const REMARKS: readonly RegExp[] = [
   /Then take the next steps for one (?:server of the other clusters|removed server) at a time/,
   // The rig has no cluster folder. secure-cluster.test.ts runs these steps.
   /With a cluster folder, set it in settings.yml instead, and run `kontikictl cluster deploy` .*/,
+  /With a cluster folder, run `kontikictl cluster recover` instead/,
   /With a cluster folder, move its subfolder away, and run `kontikictl cluster add NAME=ADDRESS` instead of this/,
   // No client runs during a remedy.
   /Stop the clients, and run this command again if any has written meanwhile/,

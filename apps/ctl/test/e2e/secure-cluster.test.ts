@@ -164,7 +164,7 @@ it("cluster restore reads a bucket with the folder's variables, and not with the
   await using source = await openSource({ flags } as Invocation, options);
   expect(source.title).toMatch(/^revision \d+ .* in s3:\/\/backups/);
   expect(source.writer).toMatchObject({ destination: 's3://backups', isForRecipient: false });
-  expect(source.writer.peerUrls).toHaveLength(3);
+  expect(source.writer.peerUrls).toEqual([JSON.parse(bench.read('c/cluster.json')).members[0].peerUrl]);
 });
 
 it('cluster sync prevents a second bootstrap, even if the addresses have not changed', async () => {

@@ -65,7 +65,7 @@ function lastResort(cluster: Cluster, missing: readonly Member[]): readonly Step
     : '';
   return [
     {
-      text: `Only if ${labels(missing)} can never be started, and you have made sure that they run nowhere else: run \`kontikictl cluster recover\`. Without a cluster folder, stop all members, copy their data directories, and start ${survivor.label} once with --force-new-cluster. Writes that only the lost members had are gone then${again}`,
+      text: `Only if ${labels(missing)} can never be started, and you have made sure that they run nowhere else: stop all members, copy their data directories, and start ${survivor.label} once with --force-new-cluster. With a cluster folder, run \`kontikictl cluster recover\` instead. Writes that only the lost members had are gone then${again}`,
     },
   ];
 }
