@@ -21,7 +21,7 @@ const ADMITTED_LOCALLY: ReadonlySet<string> = new Set(
     kontiki.QuotasDefinition.methods.list,
     // These concern only this member, and must work without a quorum.
     ...[MAINTENANCE.status, MAINTENANCE.hash, MAINTENANCE.hashKV, MAINTENANCE.snapshot, MAINTENANCE.defragment],
-    ...[kontiki.ClientsDefinition.methods.list, kontiki.ClientsDefinition.methods.authors],
+    kontiki.ClientsDefinition.methods.list,
     // These need no permission. Locks and elections call other methods on behalf of their caller.
     ...[rpc.AuthDefinition.methods.authenticate, rpc.AuthDefinition.methods.authStatus],
     ...[health.HealthDefinition, lock.LockDefinition, election.ElectionDefinition].flatMap(({ methods }) =>
