@@ -144,7 +144,7 @@ it('the remedy recovers the missing keys, and overwrites none, if the wrong memb
       ],
     ],
   });
-  expect(previews).toEqual([['! config', '+ missed', '! owner']]);
+  expect(previews).toEqual([['! config', '! owner', '+ missed']]);
   await expectKeys(rig, MAJORITY, { config: 'forced', missed: '1', owner: 'right' });
 
   // The endpoint of m3 fails in the same way, but no member is forced any more.

@@ -81,14 +81,15 @@ describe.skipIf(!canCreateMachines())('a disaster', () => {
 
   it('is restored to the previewed point, in spite of a damaged later file, and leaves no decrypted data', async () => {
     await deploy('m1=10.0.0.1');
-    // With a writer, the backup soon has a point that is three seconds old.
+    // With a writer, the backup soon has a point with the greeting that is three seconds old.
     const preview = await rig.run(`${WRITER}
-      until kontikictl cluster restore --at 3s --replace-data 2>&1 | grep 'needs an exact one'; do sleep 1; done
-      touch stop; wait $writer; ssh 10.0.0.9 systemctl restart kontiki-backup; kontikictl put other key
-      ${BACKED_UP}`);
+      until kontikictl cluster restore --at 3s --replace-data 2>&1 | grep -E 'needs an exact one.*--at ([2-9]|[1-9][0-9]+)@'; do sleep 1; done
+      touch stop; wait $writer`);
     const [, command] = /run `(kontikictl cluster restore --at \d+@\S+ --replace-data)`/.exec(preview)!;
-    await rig.run(`kontikictl put greeting mistake\n${BACKED_UP}\nssh 10.0.0.9 systemctl stop kontiki-backup`);
-    await rig.run(`printf damage | dd of="$(ls -t ${BACKUP}/changes-* | head -n 1)" bs=1 seek=250 conv=notrunc`);
+    // The service merges files of changes, so only a later snapshot is sure to be of no use for that point.
+    await rig.run(`kontikictl put greeting mistake; ssh 10.0.0.9 systemctl stop kontiki-backup
+      kontikictl backup run --to ${BACKUP} --recipient "$(grep -o 'age1[a-z0-9]*' cluster/deploy.yml)" --once --full-every=1ms &&
+      printf damage | dd of="$(ls -t ${BACKUP}/full-* | head -n 1)" bs=1 seek=250 conv=notrunc`);
 
     await rig.run(`mkdir scratch; runs=1 interrupted ${command} --temp-dir scratch`, 99);
     await expect.poll(() => readdirSync(rig.at('scratch'))).toEqual([]);
