@@ -231,7 +231,7 @@ async function failToLock({ root, name }: Context): Promise<void> {
 function queued(acquire: (context: Context) => Promise<unknown>, kind = ''): Start {
   return async (context) => {
     const key = await addCandidate(context, kind);
-    const rival = () => failToLock({ ...context, name: context.name + kind });
+    const rival = () => failToLock(context);
     return { rival, change: () => context.root.delete(key), works: hasResolved(context, acquire(context)) };
   };
 }
