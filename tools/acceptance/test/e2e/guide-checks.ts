@@ -28,7 +28,9 @@ const BEFORE: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   },
   'back-up-and-restore.md': {
     '`backup list` prints': UPDATE_BACKUP,
-    'Skip the next steps': 'ssh 10.0.0.4 systemctl stop kontikid; kontikictl cluster deploy | grep "Nothing to do"',
+    'Skip the next steps': `ssh 10.0.0.4 systemctl stop kontikid
+ssh 10.0.0.9 systemctl show --property ActiveState kontiki-backup | grep -x ActiveState=active
+kontikictl cluster deploy | grep "Nothing to do"`,
     'First [fetch the backup]': UPDATE_BACKUP,
     'Name a revision, a time': UPDATE_BACKUP,
     'If an address is new': RESTORE_AGAIN,
