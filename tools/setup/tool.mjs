@@ -4,11 +4,7 @@
 //   npm run tool [-- NAME [ARGUMENTS...]]
 import { TOOLS } from './tools.mjs';
 
-/** Scenarios of `nemesis` that were tools in 0.2.0, and still run by those names. */
-const SCENARIOS = ['crash', 'copies', 'flood', 'container', 'raft-level', 'mvcc-level'];
-
-const words = process.argv.slice(2);
-const [name, ...args] = SCENARIOS.includes(words[0]) ? ['nemesis', ...words] : words;
+const [name, ...args] = process.argv.slice(2);
 const tool = Object.values(TOOLS)
   .flat()
   .find((each) => each.name === name);

@@ -51,7 +51,7 @@ export const TOOLS = {
     script('release:rehearse', 'tools/acceptance', 'run the release workflow against a local registry', 'installed'),
     program('release:version', ['node', 'tools/compat/src/releases/set-version.mjs'], 'set the next version'),
     script('release:package', 'tools/build', 'make the archive and the Debian package; see --build', 'installed'),
-    script('release:record', 'tools/compat', 'record the data, exports and flags of a release'),
+    script('release:record', 'tools/compat', 'record the data of a release'),
     program('release:reproduce', ['node', 'tools/compat/src/releases/reproduce.mjs'], 'check that builds are equal'),
   ],
 };

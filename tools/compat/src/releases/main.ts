@@ -3,7 +3,7 @@ import { Command } from 'commander';
 import { record } from './release.js';
 
 const program = new Command('releases')
-  .description('Records data, exports and flags of a release, for compatibility tests of later ones.')
+  .description('Records the data of a release, which tests of later ones open.')
   .argument('<release>', 'its name, as 0.1.0')
   .option('--checkout <folder>', 'the built checkout of that release', repositoryRoot)
   .parse();

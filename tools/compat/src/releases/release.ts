@@ -2,9 +2,8 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { Client, findKontiki, ServerProcess } from '@kontiki-tools/harness';
+import { Client, ServerProcess } from '@kontiki-tools/harness';
 import { type Content, contentOf } from './content.js';
-import { exportedNames } from './exported-names.js';
 import { fill, PAST_REVISION } from './fill.js';
 
 /** Has a folder for each release. */
@@ -15,7 +14,7 @@ export const ENDS = ['stopped', 'killed'] as const;
 export type End = (typeof ENDS)[number];
 
 /**
- * Records the data and the interfaces of a built server, with which later releases must be compatible.
+ * Records the data of a built server, which later releases must open.
  * @param checkout the checkout of that release, built
  */
 export async function record(release: string, checkout: string): Promise<void> {
@@ -37,8 +36,6 @@ export async function record(release: string, checkout: string): Promise<void> {
       await server.dispose();
     }
   }
-  writeFileSync(join(folder, 'names.txt'), `${exportedNames(checkout).join('\n')}\n`);
-  writeFileSync(join(folder, 'flags.txt'), `${flags().join('\n')}\n`);
 }
 
 /** Returns what the built server reads from a data directory of a release. */
@@ -57,12 +54,6 @@ export async function reopened(release: string, end: End): Promise<Content> {
   } finally {
     await server.dispose();
   }
-}
-
-/** The flags in the output of `--help`. */
-export function flags(): readonly string[] {
-  const help = execFileSync(process.execPath, [findKontiki()!, '--help'], { encoding: 'utf8' });
-  return [...new Set(help.match(/^ +--[a-z0-9-]+/gm)?.map((flag) => flag.trim()))].sort();
 }
 
 export function kept(release: string, file: string): string {
