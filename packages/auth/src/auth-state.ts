@@ -267,31 +267,6 @@ export class AuthState {
     this.checkPermission({ user: identity!.user, revision: this.#revision }, access, range);
   }
 
-  /** @deprecated Use `checkPermission`. */
-  mustMay(identity: Identity | undefined, access: Access, range: KeyRange): void {
-    this.checkPermission(identity, access, range);
-  }
-
-  /** @deprecated Use `checkAdmin`. */
-  mustManage(identity: Identity | undefined): void {
-    this.checkAdmin(identity);
-  }
-
-  /** @deprecated Use `checkRevision`. */
-  mustBeCurrent(identity: Identity | undefined): void {
-    this.checkRevision(identity);
-  }
-
-  /** @deprecated Use `checkSession`. */
-  mustStillBeKnown(identity: Identity | undefined): void {
-    this.checkSession(identity);
-  }
-
-  /** @deprecated Use `checkSessionPermission`. */
-  mustStillMay(identity: Identity | undefined, access: Access, range: KeyRange): void {
-    this.checkSessionPermission(identity, access, range);
-  }
-
   /** Calls `listener` synchronously after every change. @returns removes the listener */
   onChange(listener: () => void): () => void {
     this.#listeners.add(listener);

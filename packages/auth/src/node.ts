@@ -7,4 +7,3 @@
 export { BcryptPasswords, type BcryptPasswordsOptions, PASSWORD_BYTES_MAX } from './adapters/bcrypt-passwords.js';
 export { JWT_ALGORITHMS, type JwtAlgorithm, JwtTokens, type JwtTokensOptions } from './adapters/jwt-tokens.js';
 export { type PendingToken, SimpleTokens, type SimpleTokensOptions } from './adapters/simple-tokens.js';
-export type { Draft } from './deprecated.js';

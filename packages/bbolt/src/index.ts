@@ -4,7 +4,6 @@
  * @packageDocumentation
  */
 
-export type { Chunks, RecordRun } from './deprecated.js';
 export { BboltError, type BboltErrorCode, type BboltErrorOptions } from './errors.js';
 export { fileSink, fileSource, type PageSink, type PageSource, type RecordCursor, type Records } from './ports.js';
 export { type BucketPath, DatabaseReader, type RecordsOptions } from './reader.js';

@@ -16,7 +16,6 @@ export type { Metadata } from './call-metadata.js';
 export type { RequestOptions } from './calls/call-executor.js';
 /** The client. */
 export { Client, type CompactOptions, createClient } from './client.js';
-export { type As, type Created, type Named, Replica, type Term, type Updated } from './deprecated.js';
 /** For custom transports. */
 export type { Endpoint } from './endpoints/endpoint.js';
 /** Errors and observers. */

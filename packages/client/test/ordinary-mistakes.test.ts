@@ -116,10 +116,15 @@ it('isHeld is a boolean, and guard the condition', async () => {
   }
 });
 
-it('an occurrence does not claim to be the latest', async () => {
+it('a transaction refuses a condition that an occurrence does not have', async () => {
   const timetable = { nextRun: (after: Date) => new Date(after.getTime() - (after.getTime() % 1_000) + 1_000) };
-  const run = schedule(client, 'a', timetable, ({ isLatest }) => Promise.reject(new Error(String(isLatest))));
-  await expect(environment.until(run)).rejects.toMatchObject(refusal('occurrence.guard'));
+  const run = schedule(client, 'a', timetable, async (occurrence) => {
+    await client
+      .txn()
+      .if(() => [Object(occurrence).isLatest])
+      .commit();
+  });
+  await expect(environment.until(run)).rejects.toMatchObject(refusal('a condition'));
 });
 
 it('nested names are independent, or refused where their keys cannot be told apart', async () => {

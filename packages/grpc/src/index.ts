@@ -5,7 +5,6 @@
  * @packageDocumentation
  */
 
-export type { WebAnswer, WebHandler, WebRequest } from './deprecated.js';
 export { GrpcServer, type GrpcServerOptions } from './driver/server.js';
 export type { AcceptOptions } from './driver/server-socket.js';
 export { GrpcError, type GrpcErrorCode } from './errors.js';

@@ -339,15 +339,6 @@ describe('onRemoved', () => {
     expect(thrown).toHaveLength(1);
     expect(thrown[0]).toThrow('mine');
   });
-
-  it('is also available as onGone', () => {
-    const table = new LeaseTable();
-    table.grant(1n, 10, 0);
-    const gone: bigint[] = [];
-    table.onGone((id) => gone.push(id));
-    table.revoke(1n);
-    expect(gone).toEqual([1n]);
-  });
 });
 
 describe('a wrong argument is named, and changes nothing', () => {

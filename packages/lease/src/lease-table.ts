@@ -295,11 +295,6 @@ export class LeaseTable {
     this.#deadlines?.extendAll(ms);
   }
 
-  /** @deprecated Use `extendAll`. */
-  forgive(ms: number): void {
-    this.extendAll(ms);
-  }
-
   /** All leases, on the primary by remaining time and then by id, on other members by id. */
   list(nowMs: number): readonly Lease[] {
     return Array.from(this.#sortedRows(nowMs), (row) => this.#leases.leaseOf(row));
@@ -352,11 +347,6 @@ export class LeaseTable {
     assert(typeof listener === 'function', 'onRemoved needs a function');
     this.#removalListeners.add(listener);
     return () => void this.#removalListeners.delete(listener);
-  }
-
-  /** @deprecated Use `onRemoved`. */
-  onGone(listener: (id: LeaseId) => void): () => void {
-    return this.onRemoved(listener);
   }
 
   #notifyRemoved(id: LeaseId): void {

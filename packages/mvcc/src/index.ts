@@ -27,7 +27,6 @@ export { HISTORY_TABLE, historyRuns, putRow, type RowCursor, rowsOf, tablesOf } 
 export type { CachedReads } from './cached-reads.js';
 export { decodeKeyValue, encodeKeyValue, withoutValue } from './codec.js';
 // for implementations of a backend, and programs that read or write stored data
-export type { BundledRangeResult, History, HubOptions, RowRun, Versions } from './deprecated.js';
 // the store
 export type { EncodedReads } from './encoded-reads.js';
 export { MvccError, type MvccErrorCode } from './errors.js';

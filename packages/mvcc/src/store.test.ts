@@ -301,18 +301,3 @@ describe('a store', () => {
     ]);
   });
 });
-
-it('the deprecated ways to read return what their successors do', async () => {
-  const clock = new ManualClock();
-  await using store = await MvccStore.open({ backend: await openMemoryBackend({ clock }), clock });
-  for (const key of ['a', 'b', 'c']) store.put(key, Uint8Array.of(1));
-  const options = { revision: 3 };
-  const part = { ...options, maxBytes: 1 };
-  expect(store.getEncoded('b')).toEqual(store.encoded.get('b'));
-  expect(store.rangeEncoded(all(), options)).toEqual(store.encoded.range(all(), options));
-  expect(await store.rangeEncodedInSlices(all(), options)).toEqual(await store.encoded.rangeInSlices(all(), options));
-  expect(await store.rangePart(all(), part)).toEqual(await store.scan.part(all(), part));
-  const visited: string[] = [];
-  await store.visitKeys(all(), (key) => visited.push(key) > 0, options);
-  expect(visited).toEqual(['a', 'b']);
-});

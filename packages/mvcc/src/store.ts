@@ -40,14 +40,11 @@ import { View } from './txn/view.js';
 import { deletionBytes, keysOfRun, Write } from './txn/write.js';
 import type {
   DeleteRun,
-  EncodedRangeResult,
   Key,
   KeyRange,
-  PackedRangeResult,
   PauseRead,
   PinnedRevision,
   RangeOptions,
-  RangePart,
   RangeResult,
   StoredChange,
 } from './types.js';
@@ -370,31 +367,6 @@ export class MvccStore implements AsyncClosable {
   /** Like {@link close}. */
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
-  }
-
-  /** @deprecated Use `encoded.get`. */
-  getEncoded(...args: Parameters<EncodedReads['get']>): Uint8Array | undefined {
-    return this.encoded.get(...args);
-  }
-
-  /** @deprecated Use `encoded.range`. */
-  rangeEncoded(...args: Parameters<EncodedReads['range']>): EncodedRangeResult {
-    return this.encoded.range(...args);
-  }
-
-  /** @deprecated Use `encoded.rangeInSlices`. */
-  rangeEncodedInSlices(...args: Parameters<EncodedReads['rangeInSlices']>): Promise<PackedRangeResult> {
-    return this.encoded.rangeInSlices(...args);
-  }
-
-  /** @deprecated Use `scan.part`. */
-  rangePart(...args: Parameters<Scans['part']>): Promise<RangePart> {
-    return this.scan.part(...args);
-  }
-
-  /** @deprecated Use `scan.keys`. */
-  visitKeys(...args: Parameters<Scans['keys']>): Promise<void> {
-    return this.scan.keys(...args);
   }
 
   #publish(changes: readonly StoredChange[]): void {

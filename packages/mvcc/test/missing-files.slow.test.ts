@@ -47,7 +47,7 @@ async function live(seed: number, moments: number, stop: boolean): Promise<reado
     if (random.int(3) === 0) await clock.until(backend.defragment());
     const content = await contentOf(backend);
     if (stop && random.int(3) === 0) {
-      await clock.until(backend.keep([fromLatin1(String(main))]));
+      await clock.until(backend.saveIndexCache(backend.history.next, [fromLatin1(String(main))]));
       await clock.until(backend.close());
       backend = await open(disk, clock);
     }
@@ -90,7 +90,7 @@ describe('a backend that was closed', () => {
         backend.history.add(i + 2, 0, false, 200).fill(i);
         await backend.commit({ sync: true });
       }
-      await backend.keep([fromLatin1('index')]);
+      await backend.saveIndexCache(backend.history.next, [fromLatin1('index')]);
       await backend.close();
       const files = disk.paths().filter((path) => path.endsWith('.kvs'));
       expect(files.length).toBeGreaterThan(3);

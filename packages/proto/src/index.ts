@@ -4,7 +4,6 @@
  * @packageDocumentation
  */
 
-export { EncodedRangeResponse, RangeResponsePieces } from './deprecated.js';
 /** Errors of etcd: names, gRPC codes, texts. */
 export * as errors from './errors.js';
 /** Users, roles and permissions as stored (`authpb`). */

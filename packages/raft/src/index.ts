@@ -7,7 +7,6 @@
 export { type Bootstrap, bootstrap } from './bootstrap.js';
 export type { ProposalRejection } from './core/leader.js';
 export type { StateOptions as RawNodeOptions } from './core/state.js';
-export { NOBODY, type Proposed, type Refusal } from './deprecated.js';
 export { RaftDriver } from './driver/driver.js';
 export type { RaftDriverOptions } from './driver/options.js';
 export { OverflowFiles, type OverflowFilesOptions } from './driver/overflow-files.js';

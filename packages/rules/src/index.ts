@@ -8,22 +8,6 @@
 export { type AccessRule, checkRule, ruleOf } from './access-rules.js';
 export { applyRequest } from './apply-request.js';
 export { checkDelete, checkPut, checkRange, checkRangeStream, checkTxn } from './checks.js';
-export {
-  carryOut,
-  Encoded,
-  fromPermission,
-  fromTxnResult,
-  type Guarded,
-  Judged,
-  mayRange,
-  mayRenew,
-  mustBePermitted,
-  mustMeet,
-  Refusal,
-  type Rule,
-  toPermission,
-  toTxn,
-} from './deprecated.js';
 export { EncodedParts } from './encoded-parts.js';
 export { clusterHeader, HeaderField, type HeaderSource, header } from './header.js';
 export { applyWrite, type WriteReply } from './kv.js';

@@ -96,16 +96,6 @@ export class SimDisk {
     return [...this.#openFiles].flatMap(([{ path }, life]) => (life.alive ? [path] : []));
   }
 
-  /** @deprecated Use `interceptCall`. */
-  trap(calls: number, spring: () => void): void {
-    this.interceptCall(calls, spring);
-  }
-
-  /** @deprecated Use `clearIntercept`. */
-  untrap(): void {
-    this.clearIntercept();
-  }
-
   /** Bytes of all files. */
   get usedBytes(): number {
     let used = 0;
@@ -129,11 +119,6 @@ export class SimDisk {
     this.#tree
       .file(path, 'flipBit')
       .alter((bytes) => bytes.map((byte, at) => (at === bit >> 3 ? byte ^ (1 << (bit & 7)) : byte)));
-  }
-
-  /** @deprecated Use `flipBit`. */
-  rot(path: string, bit: number): void {
-    this.flipBit(path, bit);
   }
 
   /** The present contents of a file. */

@@ -44,8 +44,6 @@ export interface FaultTarget<Address> {
 export interface FaultOptions<Address> {
   /** Returns a target that receives more faults than the others, such as the leader. Called before each fault. */
   readonly preferredTarget?: () => FaultTarget<Address> | undefined;
-  /** @deprecated Use `preferredTarget`. */
-  readonly favourite?: () => FaultTarget<Address> | undefined;
   /** Possible faults, of which a random part is used. Default: all. */
   readonly kinds?: readonly FaultKind[];
   /** Whether all `kinds` are used. Default false. */
@@ -105,7 +103,7 @@ export class FaultInjector<Address, Message> {
     const everyMs = options.everyMs ?? { min: 300, max: 10_000 };
     this.#simulation = simulation;
     this.#targets = targets;
-    this.#preferredTarget = options.preferredTarget ?? options.favourite ?? (() => undefined);
+    this.#preferredTarget = options.preferredTarget ?? (() => undefined);
     this.#life = new ProcessLifetime(simulation.timeline);
     this.#durationMs = options.lastsMs ?? { min: 10, max: 3_000 };
     this.#normal = {
@@ -150,11 +148,6 @@ export class FaultInjector<Address, Message> {
   /** Injects one fault immediately, in addition to the schedule. No effect after {@link stop}. */
   inject(kind: FaultKind, target: FaultTarget<Address>): void {
     if (this.#life.alive) this.#inject(kind, target);
-  }
-
-  /** @deprecated Use `inject`. */
-  strike(kind: FaultKind, target: FaultTarget<Address>): void {
-    this.inject(kind, target);
   }
 
   #schedule(kind: FaultKind, meanMs: number): void {

@@ -22,7 +22,6 @@ export {
   type WatchViolation,
 } from './check/watch.js';
 export { SimClock } from './clock.js';
-export { Faults, Life, type Tear, type Victim, World, type WorldOptions } from './deprecated.js';
 export { type DiskOperation, type PowerCutMode, SimDisk } from './disk.js';
 export { FaultInjector, type FaultKind, type FaultOptions, type FaultTarget } from './fault-injector.js';
 export { History, type OpenCall, type Operation } from './history.js';

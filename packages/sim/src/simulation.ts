@@ -9,11 +9,9 @@ export interface SimulationOptions {
   readonly seed: number;
   /**
    * Calls back in the next event-loop iteration, when all promises that can settle have settled: on Node, `setImmediate`.
-   * Required. The simulation waits for it between two events.
+   * The simulation waits for it between two events.
    */
-  readonly nextIteration?: (callback: () => void) => void;
-  /** @deprecated Use `nextIteration`. */
-  readonly turn?: (callback: () => void) => void;
+  readonly nextIteration: (callback: () => void) => void;
   /** Maximum number of steps in the trace. Default 2,000. */
   readonly traceLimit?: number;
 }
@@ -36,8 +34,8 @@ export class Simulation<Address = string, Message = unknown> {
   #running = false;
 
   constructor(options: SimulationOptions) {
-    checkOptionNames('new Simulation', options, { seed: true, turn: true, nextIteration: true, traceLimit: true });
-    const { seed, turn, nextIteration = turn, traceLimit } = options;
+    checkOptionNames('new Simulation', options, { seed: true, nextIteration: true, traceLimit: true });
+    const { seed, nextIteration, traceLimit } = options;
     assert(Number.isInteger(seed) && seed >= 0 && seed < 0x1_0000_0000, `${seed} is not a valid seed`);
     assert(nextIteration !== undefined, 'the option nextIteration is required');
     this.seed = seed;

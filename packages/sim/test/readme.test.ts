@@ -1,12 +1,11 @@
 import { readFileSync } from 'node:fs';
 import * as sim from '@kontiki/sim';
 import { expect, it } from 'vitest';
-import * as deprecated from '../src/deprecated.js';
 
 const readme = readFileSync(new URL('../README.md', import.meta.url), 'utf8');
 
-it('names every export that is not deprecated', () => {
-  const values = Object.keys(sim).filter((name) => /^[A-Z]/.test(name) && !(name in deprecated));
+it('names every export', () => {
+  const values = Object.keys(sim).filter((name) => /^[A-Z]/.test(name));
   for (const name of values.filter((each) => !['GOOD_LINK', 'Timeline'].includes(each))) {
     expect(readme).toContain(`\`${name}\``);
   }

@@ -29,7 +29,6 @@ export { checkOptions } from './check-options.js';
 export type { Clock, Timer } from './clock.js';
 export { crc32c } from './crc32c.js';
 export { Deferred } from './deferred.js';
-export { Pages, silentCounter, silentGauge, silentHistogram, silentLogger } from './deprecated.js';
 export { durationProblem, formatDuration, parseDuration } from './duration.js';
 export { editDistance } from './edit-distance.js';
 export { FairQueue } from './fair-queue.js';

@@ -13,7 +13,6 @@ const NAMES: OptionNames<CreateOptions & OpenOptions> = {
   check: true,
   sync: true,
   allowBlockingSync: true,
-  isCalm: true,
   clock: true,
   logger: true,
   fsyncSeconds: true,

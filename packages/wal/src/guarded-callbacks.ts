@@ -11,7 +11,7 @@ export interface WalCallbacks {
 
 /** Their exceptions are logged, since they say nothing about the disk: the log continues. */
 export function guardedCallbacks(options: WalOptions): WalCallbacks {
-  const { fsyncSeconds, writeSeconds, writtenBytes, isCalm, allowBlockingSync = isCalm, logger = noopLogger } = options;
+  const { fsyncSeconds, writeSeconds, writtenBytes, allowBlockingSync, logger = noopLogger } = options;
   const guard = <T extends object>(callbacks: T, name: keyof T & string, option: string): T =>
     guardCallbacks(callbacks, [name], (error) =>
       logger.warn('a callback of the log threw an exception, which is ignored', { option, error: String(error) }),

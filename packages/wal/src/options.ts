@@ -33,8 +33,6 @@ export interface WalOptions {
    * single append. Default: never.
    */
   readonly allowBlockingSync?: () => boolean;
-  /** @deprecated Use `allowBlockingSync`. */
-  readonly isCalm?: () => boolean;
   readonly clock: Clock;
   readonly logger?: Logger;
   /** Duration of each datasync. */

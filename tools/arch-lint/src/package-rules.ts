@@ -126,7 +126,7 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       ['member/'],
       ['server/'],
       ['kubernetes/'],
-      ['cli/', 'embed/', 'deprecated.ts'],
+      ['cli/', 'embed/'],
       ['main.ts', 'snapshot-worker-main.ts', 'index.ts', 'offline.ts', 'internal.ts', 'testing/'],
     ],
     ioAllowed: [

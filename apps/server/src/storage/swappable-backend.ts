@@ -65,12 +65,6 @@ export class SwappableBackend implements MemberBackend {
   loadIndexCache(take: (part: Uint8Array, keep?: () => void) => void): Promise<number | undefined> {
     return this.#current.loadIndexCache(take);
   }
-  keep(parts: Iterable<Uint8Array>): Promise<void> {
-    return this.#current.keep(parts);
-  }
-  kept(take: (part: Uint8Array) => void): Promise<boolean> {
-    return this.#current.kept(take);
-  }
   close(): Promise<void> {
     return this.#current.close();
   }

@@ -26,6 +26,5 @@ export { ManualClock } from '@kontiki/std/testing';
 export { LeaderTasks } from '../consensus/leader-tasks.js';
 export { Leadership } from '../consensus/leadership.js';
 export { ReadBarrier } from '../consensus/read-barrier.js';
-export { type Founding, LeaderDuties, requestsIn } from '../deprecated.js';
 export { parseRequests } from '../gateway/parse-requests.js';
 export { startTestMember, type TestMember } from './test-member.js';

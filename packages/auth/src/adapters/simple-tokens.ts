@@ -104,16 +104,6 @@ export class SimpleTokens implements Tokens {
     return undefined;
   }
 
-  /** @deprecated Use `createPending`. */
-  draft(): PendingToken {
-    return this.createPending();
-  }
-
-  /** @deprecated Use `SimpleTokens.logIndexOf`. */
-  static placeOf(token: string): number | undefined {
-    return SimpleTokens.logIndexOf(token);
-  }
-
   /** Revokes all tokens of a user. */
   withdraw(user: string): void {
     this.#table.withdraw(user);

@@ -135,16 +135,6 @@ export class NaiveAuth {
     if (!this.#isRoot(identity!.user)) throw authError('DENIED');
   }
 
-  /** @deprecated Use `checkPermission`. */
-  mustMay(identity: Identity | undefined, access: Access, range: { start: Key; end: Key | null }): void {
-    this.checkPermission(identity, access, range);
-  }
-
-  /** @deprecated Use `checkAdmin`. */
-  mustManage(identity: Identity | undefined): void {
-    this.checkAdmin(identity);
-  }
-
   /** Roles, users and permissions in no particular order. */
   content(): AuthContent {
     const users = this.#users.map(({ name, hash, noPassword, roles }) => ({

@@ -20,11 +20,6 @@ export class HeldKey implements AsyncClosable {
     this.queuedKey = queuedKey;
   }
 
-  /** @internal @deprecated Use `queuedKey`. */
-  get place(): QueuedKey {
-    return this.queuedKey;
-  }
-
   /** Its key in the cluster. */
   get key(): string {
     return this.queuedKey.key;

@@ -14,7 +14,6 @@ export {
   type Values,
 } from './configuration.js';
 export { type Counter, counter } from './counter.js';
-export { Element, Hold, type HolderOptions, type HoldOptions, Party } from './deprecated.js';
 export { discover } from './discover.js';
 export { type Election, election, type Leadership } from './election.js';
 export {

@@ -23,8 +23,6 @@ export interface Occurrence {
   readonly fencingToken: number;
   /** Condition for transactions: no later occurrence was claimed. */
   readonly guard: Condition;
-  /** @deprecated Throws, because only the cluster can tell. Use `guard` in a transaction. */
-  readonly isLatest?: unknown;
   /** Aborts when the `signal` of the schedule does. */
   readonly signal: AbortSignal;
 }
@@ -131,14 +129,8 @@ export async function schedule(
     // Another instance may have claimed an earlier occurrence, so this one is looked at again.
     if (fencingToken === undefined) continue;
     doneMs = dueMs;
-    const occurrence = { time: new Date(dueMs), fencingToken, guard: client.when.mod(key).eq(fencingToken), signal };
-    await task(Object.defineProperty(occurrence, 'isLatest', { get: refuseIsLatest }));
+    await task({ time: new Date(dueMs), fencingToken, guard: client.when.mod(key).eq(fencingToken), signal });
   }
-}
-
-function refuseIsLatest(): never {
-  const remedy = 'write client.txn().if(() => [occurrence.guard]) instead of isLatest';
-  throw new EtcdError('INVALID_ARGUMENT', `only the cluster can tell whether an occurrence is the latest: ${remedy}`);
 }
 
 function timeOf(kv: KeyValue | undefined): number | undefined {

@@ -75,16 +75,6 @@ export class Session implements AsyncClosable {
   releaseKeyName(key: string): void {
     this.lease.tracked.keyNames.delete(key);
   }
-
-  /** @internal @deprecated Use `reserveKeyName`. */
-  claim(name: string): string {
-    return this.reserveKeyName(name);
-  }
-
-  /** @internal @deprecated Use `releaseKeyName`. */
-  free(key: string): void {
-    this.releaseKeyName(key);
-  }
 }
 
 export const SESSION: Kind = {

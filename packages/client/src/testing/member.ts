@@ -1,7 +1,7 @@
 import { AuthState, type Identity } from '@kontiki/auth';
 import { LeaseError, LeaseTable } from '@kontiki/lease';
 import { type Backend, MvccStore } from '@kontiki/mvcc';
-import { ManualClock, openMemoryBackend } from '@kontiki/mvcc/testing';
+import { openMemoryBackend } from '@kontiki/mvcc/testing';
 import {
   applyRequest,
   CallerPermissions,
@@ -13,6 +13,7 @@ import {
   type State,
 } from '@kontiki/rules';
 import { assert, type Clock, type Timer } from '@kontiki/std';
+import { ManualClock } from '@kontiki/std/testing';
 import type { Leadership } from './leadership.js';
 import type { PlainTokens } from './tokens.js';
 
@@ -67,7 +68,7 @@ export class Member implements State {
 
   static async open(options: MemberOptions): Promise<Member> {
     // Never advances: the store uses time only to yield during long operations and for disk writes.
-    const clock = new ManualClock();
+    const clock = new ManualClock(0);
     const backend = await openMemoryBackend({ clock });
     const store = await MvccStore.open({
       backend,

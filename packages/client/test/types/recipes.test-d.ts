@@ -299,7 +299,6 @@ async function schedules(): Promise<void> {
     expectTypeOf(occurrence.time).toEqualTypeOf<Date>();
     expectTypeOf(occurrence.signal).toEqualTypeOf<AbortSignal>();
     expectTypeOf(occurrence.fencingToken).toBeNumber();
-    expectTypeOf(occurrence.isLatest).toBeUnknown();
     expectTypeOf(occurrence.guard).toEqualTypeOf<Condition>();
   };
   await schedule(client, 'a', timetable, task, options);

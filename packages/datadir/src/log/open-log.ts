@@ -54,8 +54,6 @@ export interface Bootstrapped {
   readonly wal: Wal;
   /** True if the log was created by this start. */
   readonly isNew: boolean;
-  /** @deprecated Use `isNew`. */
-  readonly founded: boolean;
 }
 
 /** Free space without which a new member is not created. */
@@ -143,7 +141,7 @@ export async function bootstrap(options: BootstrapOptions): Promise<Bootstrapped
         current.mark = mark;
       },
     });
-    return { log, raftLog, wal, isNew, founded: isNew };
+    return { log, raftLog, wal, isNew };
   } catch (error) {
     await wal.close();
     throw error;

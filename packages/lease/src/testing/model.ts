@@ -177,11 +177,6 @@ export class NaiveLeases {
     }
   }
 
-  /** @deprecated Use `extendAll`. */
-  forgive(ms: number): void {
-    this.extendAll(ms);
-  }
-
   list(nowMs: number): Lease[] {
     const end = (row: Row): number => (this.primary ? row.deadlineMs - nowMs : 0);
     return [...this.#rows].sort((a, b) => end(a) - end(b) || Number(a.id - b.id)).map(toLease);

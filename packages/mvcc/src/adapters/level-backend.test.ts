@@ -12,6 +12,8 @@ import { MvccStore } from '../store.js';
 import { type BackendPlace, backendSuite } from '../testing/backend-suite.js';
 import { openMemoryBackend } from '../testing/memory-backend.js';
 import { type LevelBackend, openLevelBackend } from './level.js';
+import { INDEX } from './level-keys.js';
+import { LevelRecords } from './level-records.js';
 
 async function onDisk(): Promise<BackendPlace> {
   const directory = await mkdtemp(join(tmpdir(), 'kontiki-level-'));
@@ -73,6 +75,24 @@ describe('LevelBackend', () => {
     await again.close();
     await expect(openLevelBackend({ db })).rejects.toMatchObject({ code: 'CORRUPT' });
     await db.close();
+  });
+
+  it('opens a database in which an earlier release has saved an index', async () => {
+    await (await openLevelBackend({ db: new Level(directory) })).close();
+    const records = new LevelRecords(new Level(directory));
+    await records.open();
+    const { next, totals, digest } = await records.state();
+    await records.verify(next, totals!, digest!);
+    await records.commit([
+      { type: 'put', key: Uint8Array.of(INDEX), value: Uint8Array.of(0, 0, 0, 1) },
+      { type: 'put', key: Uint8Array.of(INDEX, 0, 0, 0, 0), value: Uint8Array.of(7) },
+    ]);
+    await records.close();
+    for (const value of [1, 2]) {
+      await using backend = await openLevelBackend({ db: new Level(directory) });
+      expect(backend.get('t', Uint8Array.of(1))?.[0] ?? 0).toBe(value - 1);
+      backend.put('t', Uint8Array.of(1), Uint8Array.of(value));
+    }
   });
 
   it('fails all calls after a commit has failed', async () => {

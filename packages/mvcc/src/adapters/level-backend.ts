@@ -19,7 +19,6 @@ import {
   deleteVersion,
   LevelRecords,
   type LevelStorage,
-  putIndex,
   putTable,
   putVersion,
   type StoredVersion,
@@ -83,9 +82,9 @@ async function openRecords(options: LevelBackendOptions, records: LevelRecords):
     // Creates tables without rows, too.
     for await (const name of records.tables()) tables.write(name, '', null);
     for await (const { table, key, value } of records.rows()) tables.write(table, key, value);
-    const hasIndex = (await records.indexParts()) !== undefined;
+    await records.skipIndex();
     const createLog = await openLog(options, records);
-    return new LevelBackend(options, records, { createLog, tables, hasIndex });
+    return new LevelBackend(options, records, { createLog, tables });
   } catch (error) {
     await records.close();
     return rethrow(error);
@@ -123,7 +122,6 @@ async function openLog(options: LevelBackendOptions, records: LevelRecords): Pro
 interface LevelContent {
   readonly createLog: (options: LevelLogOptions) => LevelLog;
   readonly tables: Tables;
-  readonly hasIndex: boolean;
 }
 
 /** The changes of the next commit. */
@@ -174,7 +172,6 @@ export class LevelBackend implements Backend, AsyncClosable {
   #queue: Promise<void> = Promise.resolve();
   #timer: Timer | undefined;
   #isLimitReached = false;
-  #hasIndex: boolean;
   #failure: MvccError | undefined;
   #closing: Promise<void> | undefined;
 
@@ -182,7 +179,6 @@ export class LevelBackend implements Backend, AsyncClosable {
   constructor(options: LevelBackendOptions, records: LevelRecords, content: LevelContent) {
     this.#records = records;
     this.#tables = content.tables;
-    this.#hasIndex = content.hasIndex;
     this.#clock = options.clock ?? portableClock;
     this.#intervalMs = options.commitIntervalMs ?? 100;
     this.#maxChanges = options.commitChanges ?? 10_000;
@@ -199,7 +195,6 @@ export class LevelBackend implements Backend, AsyncClosable {
       },
       onDropped: (ordinal) => {
         this.#changes.versions.set(ordinal, null);
-        this.#hasIndex = false;
         this.#changed();
       },
     });
@@ -264,23 +259,6 @@ export class LevelBackend implements Backend, AsyncClosable {
   async defragment(): Promise<void> {
     await this.commit();
     await this.#reclaimer.run();
-  }
-
-  /** @deprecated Indexes are rebuilt when a store opens. */
-  keep(parts: Iterable<Uint8Array>): Promise<void> {
-    return this.#enqueue(async () => {
-      await this.#commit();
-      await this.#records.commit([...putIndex(parts)]);
-      this.#hasIndex = true;
-    });
-  }
-
-  /** @deprecated Indexes are rebuilt when a store opens. */
-  async kept(take: (part: Uint8Array) => void): Promise<boolean> {
-    this.#assertUsable();
-    const parts = this.#hasIndex ? await this.#records.indexParts() : undefined;
-    for (const part of parts ?? []) take(part);
-    return parts !== undefined;
   }
 
   /** Commits, because a program may close the database next, and not this backend. */
@@ -359,8 +337,7 @@ export class LevelBackend implements Backend, AsyncClosable {
     const changes = this.#changes;
     this.#changes = new Changes();
     this.#committing = changes;
-    const operations = [...changes.operations()];
-    if (!this.#hasIndex) operations.push(deleteIndex());
+    const operations = [...changes.operations(), deleteIndex()];
     this.#records.checkOnlyWriter();
     await this.history.commit(changes.versions, async (more) => {
       const batch = operations.concat(more);

@@ -204,17 +204,9 @@ export class LevelRecords {
     }
   }
 
-  /** The parts of the saved index; undefined if there is none. */
-  async indexParts(): Promise<Uint8Array[] | undefined> {
-    const parts: Uint8Array[] = [];
-    let count: number | undefined;
-    for await (const records of this.#digested(INDEX)) {
-      for (const [key, value] of records) {
-        if (key.length === 1) count = viewOf(value).getUint32(0);
-        else if (count !== undefined && parts.length < count) parts.push(value);
-      }
-    }
-    return count !== undefined && parts.length === count ? parts : undefined;
+  /** Earlier releases could save an index. It is not used, but its records are part of the digest. */
+  async skipIndex(): Promise<void> {
+    for await (const _ of this.#digested(INDEX));
   }
 
   async #first(gte: Uint8Array, lt: Uint8Array): Promise<[Uint8Array, Uint8Array][]> {
@@ -301,19 +293,7 @@ export function writeRow(table: string, key: string, value: Uint8Array | null): 
   return value === null ? { type: 'del', key: bytes } : { type: 'put', key: bytes, value };
 }
 
+/** Invalidates a saved index, which an earlier release would use. */
 export function deleteIndex(): LevelOperation {
   return { type: 'del', key: Uint8Array.of(INDEX) };
-}
-
-export function* putIndex(parts: Iterable<Uint8Array>): Generator<LevelOperation, void, undefined> {
-  let count = 0;
-  for (const part of parts) {
-    const key = new Uint8Array(5);
-    key[0] = INDEX;
-    viewOf(key).setUint32(1, count++);
-    yield { type: 'put', key, value: part.slice() };
-  }
-  const value = new Uint8Array(4);
-  viewOf(value).setUint32(0, count);
-  yield { type: 'put', key: Uint8Array.of(INDEX), value };
 }

@@ -5,11 +5,5 @@
  */
 export { LevelBackend, type LevelBackendOptions, openLevelBackend } from './level-backend.js';
 export { portableClock } from './level-clock.js';
-export {
-  /** @deprecated For databases of versions that were never released. */
-  importLevel,
-  /** @deprecated Use `LevelStorage`. */
-  type LevelDatabase,
-} from './level-import.js';
 export type { LevelOperation } from './level-keys.js';
 export type { LevelStorage } from './level-records.js';

@@ -172,14 +172,6 @@ export interface Backend extends BackendContent {
    *   damaged: then the parts must be ignored
    */
   loadIndexCache?(take: (part: Uint8Array, keep?: () => void) => void): Promise<number | undefined>;
-  /**
-   * Like `saveIndexCache` for an index of all versions, which becomes invalid when a version is dropped. The caller must not write until the
-   * promise resolves.
-   * @deprecated Use `saveIndexCache`.
-   */
-  keep(parts: Iterable<Uint8Array>): Promise<void>;
-  /** @deprecated Use `loadIndexCache`. */
-  kept(take: (part: Uint8Array) => void): Promise<boolean>;
   /** A store calls it when it has closed. Must commit durably, unless closed or failed: the process may end without a call of `close`. */
   storeClosed?(): Promise<void>;
   /** Commits with `sync`, then closes the files. */

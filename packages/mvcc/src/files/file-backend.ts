@@ -249,20 +249,6 @@ export class FileBackend implements Backend, AsyncClosable {
     return this.#index.load(take);
   }
 
-  /** @deprecated Use `saveIndexCache`. */
-  async keep(parts: Iterable<Uint8Array>): Promise<void> {
-    await this.commit();
-    await this.saveIndexCache(this.history.next, parts);
-    this.#writer.useIndex(this.#writer.indexEpoch, false);
-  }
-
-  /** @deprecated Use `loadIndexCache`. */
-  async kept(take: (part: Uint8Array) => void): Promise<boolean> {
-    const from = await this.loadIndexCache((part) => take(part));
-    this.#writer.useIndex(this.#writer.indexEpoch, false);
-    return from !== undefined;
-  }
-
   /**
    * Waits for no commit: versions that are not in the files yet are part of the view.
    * @returns the state as of this call, for `openReadView` in another thread

@@ -251,31 +251,6 @@ export function backendSuite(
     is(await list(third, 'a'), 'k=3');
   });
 
-  add('keeps the saved index until a version is dropped', async (backend, reopen) => {
-    const savedIndex = async (of: Backend): Promise<string> => {
-      const parts: string[] = [];
-      return (await of.kept((part) => parts.push(toLatin1(part)))) ? parts.join(' ') : 'nothing';
-    };
-    is(await savedIndex(backend), 'nothing');
-    backend.history.add(2, 0, false, 1).set(bytes('a'));
-    await backend.keep([bytes('old')]);
-    await backend.keep([bytes('one'), bytes(''), bytes('two')]);
-    const later = await reopen();
-    is(await savedIndex(later), 'one  two');
-    later.history.add(3, 0, false, 1).set(bytes('b'));
-    const last = await reopen();
-    is(await savedIndex(last), 'one  two');
-    last.history.drop(1);
-    is(await savedIndex(last), 'nothing');
-    const without = await reopen();
-    is(await savedIndex(without), 'nothing');
-    await without.keep([bytes('three')]);
-    const unchanged = await reopen();
-    is(await savedIndex(unchanged), 'three');
-    await unchanged.keep([bytes('four')]);
-    is(await savedIndex(await reopen()), 'four');
-  });
-
   add('restores the size in use', async (backend, reopen) => {
     for (let i = 0; i < 100; i++) backend.put('t', bytes(`k${i}`), noise(i));
     await backend.commit({ sync: true });

@@ -4,6 +4,5 @@
  * @packageDocumentation
  */
 export { type BackendCase, type BackendPlace, backendSuite } from './backend-suite.js';
-export { ManualClock } from './deprecated.js';
 export { openMemoryBackend } from './memory-backend.js';
 export { type Logged, NaiveStore } from './model.js';

@@ -17,7 +17,7 @@ type Step =
   | { readonly kind: 'commit'; readonly sync: boolean; readonly wait: boolean }
   | { readonly kind: 'pass' }
   | { readonly kind: 'defragment' }
-  | { readonly kind: 'keep' }
+  | { readonly kind: 'save index' }
   | { readonly kind: 'reopen' }
   | { readonly kind: 'kill'; readonly after: number }
   | { readonly kind: 'failed sync'; readonly after: number }
@@ -34,7 +34,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   { weight: 6, arbitrary: fc.record({ ...of('commit'), sync: fc.boolean(), wait: fc.boolean() }) },
   { weight: 2, arbitrary: fc.record(of('pass')) },
   { weight: 1, arbitrary: fc.record(of('defragment')) },
-  { weight: 3, arbitrary: fc.record(of('keep')) },
+  { weight: 3, arbitrary: fc.record(of('save index')) },
   { weight: 1, arbitrary: fc.record(of('reopen')) },
   { weight: 1, arbitrary: fc.record({ ...of('kill'), after: fc.nat({ max: 15 }) }) },
   { weight: 1, arbitrary: fc.record({ ...of('failed sync'), after: fc.nat({ max: 5 }) }) },
@@ -115,15 +115,13 @@ class StoreScenario {
     const options = { clock: this.clock, commitIntervalMs: 50, segmentBytes: 4000, cacheBytes: 2000 };
     this.backend = await openMemoryBackend(options, this.disk);
     const kept: string[] = [];
-    const isWhole = await this.backend.kept((part) => kept.push(toLatin1(part)));
+    const from = await this.backend.loadIndexCache((part) => kept.push(toLatin1(part)));
     const found = await this.#read();
-    // There may be newer versions, but none may be missing.
-    if (isWhole) {
-      const before = [...found.versions].filter(([ordinal]) => ordinal < Number(kept.at(-1)));
-      expect(kept).toEqual([
-        'versions',
-        ...partsOf({ versions: new Map(before), next: Number(kept.at(-1)) }).map((part) => toLatin1(part)),
-      ]);
+    // There may be newer versions, and dropped ones in the index, but none may be missing from it.
+    if (from !== undefined) {
+      const before = [...found.versions].filter(([ordinal]) => ordinal < from);
+      const parts = partsOf({ versions: new Map(before), next: from }).map((part) => toLatin1(part));
+      expect(kept).toEqual(expect.arrayContaining(parts));
     }
     const at = this.states.findLastIndex((state) => show(state) === show(found));
     if (at < this.safe) {
@@ -195,8 +193,8 @@ class StoreScenario {
         return;
       case 'defragment':
         return this.clock.until(backend.defragment());
-      case 'keep':
-        return this.clock.until(backend.keep([fromLatin1('versions'), ...partsOf(this.now)]));
+      case 'save index':
+        return this.clock.until(backend.saveIndexCache(this.now.next, partsOf(this.now)));
       case 'reopen':
         return this.#reopen();
       case 'failed sync':

@@ -208,11 +208,6 @@ export class RaftDriver<Outcome> {
     return !this.#stopped && this.#node.canReadFor(follower, term);
   }
 
-  /** @deprecated Use `canReadLocally`. */
-  get isCurrent(): boolean {
-    return this.canReadLocally;
-  }
-
   /** Number of entries that are committed but not applied. Cheaper than {@link status}. */
   get backlog(): number {
     return this.#node.backlog;
@@ -260,11 +255,6 @@ export class RaftDriver<Outcome> {
    */
   reportProcessExit(id: NodeId): void {
     this.#deliver(() => this.#node.reportGone(id));
-  }
-
-  /** @deprecated Use `reportProcessExit`. */
-  reportGone(id: NodeId): void {
-    this.reportProcessExit(id);
   }
 
   /** For the transport: the snapshot sent to `id` was delivered, or has failed. */

@@ -6,7 +6,6 @@
  */
 
 export { cutOff, failNth, flipBit, scramble, zero } from './corrupt.js';
-export type { Tear } from './deprecated.js';
 export { ManualClock } from './manual-clock.js';
 export type { MemoryFile, PowerCutMode } from './memory-file.js';
 export { type Hook, MemoryFileSystem, type Operation } from './memory-file-system.js';
