@@ -55,6 +55,7 @@ const scenario = fc.record({
   /** What others do after the action: before its undo, and during it. */
   before: fc.array(fc.record({ key: anyKey, isDeletedAgain: fc.boolean() }), { maxLength: 2 }),
   during: fc.array(anyKey, { maxLength: 2 }),
+  deletesDuring: fc.boolean(),
 });
 
 it('each source takes random actions back as the model says, and keeps what others write', async () => {
@@ -74,7 +75,7 @@ it('each source takes random actions back as the model says, and keeps what othe
   for (const line of [`snapshot save ${folder}/random.db`, `backup run --once --to ${folder}/random`])
     expect((await ctl(line)).code).toBe(0);
 
-  for (const { source, prefix, ids, ending, action, before, during } of scenarios) {
+  for (const { source, prefix, ids, ending, action, before, during, deletesDuring } of scenarios) {
     const initial = await keysIn(prefix);
     const revision = await write(
       ...ids.flatMap(
@@ -99,14 +100,17 @@ it('each source takes random actions back as the model says, and keeps what othe
       snapshot: `kv restore --prefix ${prefix} --snapshot ${folder}/random.db --skip-existing --on-conflict=skip --apply`,
       backup: `${restore} ${/--plan .*/.exec(dryRun)?.[0] ?? '--at latest'}`,
     }[source];
+    // Only the history can tell the others' delete from the action's. A move keeps its value under the old name.
+    const isGone = deletesDuring && source === 'history' && action !== 'move';
     const others = async (): Promise<void> => {
       for (const key of during) {
         for (let reads = (seed + revision) % 12; reads > 0; reads--) await keysIn(prefix);
         await write(put(prefix + key, 'theirs'));
+        if (isGone) await write(del(prefix + key));
       }
     };
     const [{ code, stderr }] = await Promise.all([ctl(command), others()]);
-    const context = JSON.stringify({ seed, source, ids, action, before, during, stderr });
+    const context = JSON.stringify({ seed, source, ids, action, before, during, isGone, stderr });
     expect(code === 0 || (source === 'backup' && stderr.includes('were changed after')), context).toBe(true);
 
     const isTouched = (key: string): boolean => before.some((each) => each.key === key);
@@ -129,7 +133,9 @@ it('each source takes random actions back as the model says, and keeps what othe
       if (source === 'history' && during.length > 0) expected[b]!.push(model[b]);
       if (ids[n] === 1 && during.includes(b)) expected[a]!.push(model[a]);
       for (const key of [a, b])
-        expect(during.includes(key) ? ['theirs@0'] : expected[key], `${key} ${context}`).toContain(found[key]);
+        expect(during.includes(key) ? [isGone ? undefined : 'theirs@0'] : expected[key], `${key} ${context}`).toContain(
+          found[key],
+        );
     }
   }
 });

@@ -1,6 +1,6 @@
 /* The plans that give keys earlier values: from the history of the cluster, a backup or a snapshot. */
 import type { Key } from '../bytes.js';
-import { findTouched } from '../history/replay.js';
+import { findDeleted } from '../history/replay.js';
 import type { Store, StoredKey } from '../store.js';
 import { type Change, type ComparedPlan, changeOf, countsOf, isStep } from './compare.js';
 import { type ActionOptions, isOversized, type Limits, planOf, readLimits, type Step } from './plan.js';
@@ -71,7 +71,7 @@ export async function planRestore(store: Store, restore: Restore, options: Resto
   if (seenAt !== undefined) {
     for (const { key } of steps) if ((present.get(key)?.modRevision ?? 0) > seenAt) touched.add(key);
     const absent = new Map(steps.flatMap(({ key }) => (present.has(key) ? [] : [[key, seenAt] as const])));
-    for (const key of await findTouched(store, absent, options)) touched.add(key);
+    for (const key of await findDeleted(store, absent, options)) touched.add(key);
   }
   const changes = found.changes.filter(({ key, kind }) => !touched.has(key) && !(skipsExisting && kind === 'changed'));
   const plan = await planChanges(store, limits, { ...found, changes }, { ...restore, ...options });

@@ -4,6 +4,7 @@ import { nameOf } from '../entries.js';
 import { TransferError } from '../messages.js';
 import { exceededLimitOf, isRefusal } from '../refusals.js';
 import type { Store } from '../store.js';
+import { Deletions, mustBeUntouched } from './deletions.js';
 import {
   type ActionOptions,
   batchesOf,
@@ -18,7 +19,7 @@ import {
 import { freesRoom, isPrefixFull } from './prefix-quotas.js';
 import { type ChangedKey, type DoneStep, type Review, review } from './review.js';
 import { checkLeases, isDenial, trialOf } from './trial.js';
-import { findAdded, findChangedSince, findUnequal, takeBackOvertaken } from './verify.js';
+import { findAdded, findChangedSince, findUnequal } from './verify.js';
 
 /** After so many conflicts a transaction is halved, so that a busy key does not hold up the others. */
 const MAX_BATCH_ATTEMPTS = 3;
@@ -104,8 +105,9 @@ class Run {
   readonly #plan: Plan;
   readonly #options: RunOptions;
   readonly #skipsChanged: boolean;
-  #done: DoneStep[];
-  readonly #doneKeys: Set<Key>;
+  readonly #done: DoneStep[];
+  readonly #doneByKey: Map<Key, DoneStep>;
+  readonly #deletions: Deletions;
   readonly #changed: ChangedKey[];
   /** The next one is the last. A batch leaves only when it is known what has become of its steps. */
   #batches: Batch[] = [];
@@ -122,7 +124,8 @@ class Run {
     this.#options = options;
     this.#skipsChanged = skipsChanged;
     this.#done = [...doneSteps];
-    this.#doneKeys = new Set(doneSteps.map(({ step }) => step.key));
+    this.#doneByKey = new Map(doneSteps.map((each) => [each.step.key, each]));
+    this.#deletions = new Deletions(store, plan);
     this.#changed = [...changed];
     this.#doneCount = countOf(doneSteps.map(({ step }) => step));
     this.#push(leftSteps, 0);
@@ -191,15 +194,13 @@ class Run {
   }
 
   async #writeNext(): Promise<void> {
+    await this.#followDeletions();
     const { steps, attempts } = this.#batches.at(-1)!;
+    const isDeleted = (step: Step): boolean => mustBeUntouched(step) && this.#deletions.revisions.has(step.key);
+    if (steps.some(isDeleted)) return this.#leaveOut(isDeleted, 'deleted');
     const keys = new Set(steps.map(({ key }) => key));
-    const isReady = ({ needs = [] }: Step): boolean => needs.every((key) => keys.has(key) || this.#doneKeys.has(key));
-    if (!steps.every(isReady)) {
-      this.#pop();
-      for (const step of steps)
-        if (!isReady(step)) this.#addChanged({ key: step.key, reason: 'needed', canInclude: true, step });
-      return this.#push(steps.filter(isReady), attempts);
-    }
+    const isReady = ({ needs = [] }: Step): boolean => needs.every((key) => keys.has(key) || this.#doneByKey.has(key));
+    if (!steps.every(isReady)) return this.#leaveOut((step) => !isReady(step), 'needed');
     // As late as possible, because the time of a lease runs from now.
     for (const lease of new Set(steps.flatMap(({ lease, grantsLease }) => (grantsLease ? lease! : []))))
       if (!(await this.#store.hasLease(lease))) await this.#plan.grantLease!(lease);
@@ -211,12 +212,49 @@ class Run {
       return exceededLimitOf(error) ? this.#shrink(steps, error) : this.#recover(steps, error);
     }
     if (revision !== undefined) {
+      this.#deletions.skip(revision);
       this.#pop();
       return this.#accept({ done: steps.map((step) => ({ step, revision })), valid: [], changed: [] }, 0);
     }
     const result = await review(this.#store, this.#plan, steps);
     this.#pop();
     this.#accept(result, attempts + 1);
+  }
+
+  /** Takes steps out of the next batch. */
+  #leaveOut(isLeftOut: (step: Step) => boolean, reason: ChangedKey['reason']): void {
+    const { steps, attempts } = this.#batches.at(-1)!;
+    this.#pop();
+    for (const step of steps.filter(isLeftOut)) this.#addChanged({ key: step.key, reason, canInclude: true, step });
+    this.#push(
+      steps.filter((step) => !isLeftOut(step)),
+      attempts,
+    );
+  }
+
+  /**
+   * Learns which keys others have made and deleted again. If that has happened between the last look and the write, it
+   * deletes the key again, unless others have written it since, or another key may have given up its value for it.
+   */
+  async #followDeletions(): Promise<void> {
+    await this.#deletions.read();
+    for (const [key, deletedAt] of this.#deletions.revisions) {
+      const done = this.#doneByKey.get(key);
+      if (done === undefined) continue;
+      const { step, revision, isFound } = done;
+      const isOvertaken =
+        deletedAt < revision &&
+        !isFound &&
+        mustBeUntouched(step) &&
+        !this.#done.some(({ step }) => step.needs?.includes(key));
+      if (isOvertaken && (await this.#store.write(transactionOf([{ key, value: undefined, expected: revision }])))) {
+        this.#done.splice(this.#done.lastIndexOf(done), 1);
+        this.#doneByKey.delete(key);
+        this.#doneCount--;
+        this.#changed.push({ key, reason: 'deleted', canInclude: true, step });
+      }
+      this.#deletions.revisions.delete(key);
+    }
   }
 
   /**
@@ -282,7 +320,7 @@ class Run {
 
   #accept({ done, valid, changed }: Review, attempts: number): void {
     for (const each of done) this.#done.push(each);
-    for (const { step } of done) this.#doneKeys.add(step.key);
+    for (const each of done) this.#doneByKey.set(each.step.key, each);
     for (const each of changed) this.#addChanged(each);
     this.#doneCount += countOf(done.map(({ step }) => step));
     const [first] = valid;
@@ -347,14 +385,11 @@ class Run {
     for (const each of await findAdded(this.#store, this.#plan, { done: this.#done, open })) this.#changed.push(each);
   }
 
-  async #verify(): Promise<readonly Key[]> {
-    const takenBack = await takeBackOvertaken(this.#store, this.#plan, this.#done);
-    this.#done = this.#done.filter((each) => !takenBack.has(each));
-    this.#doneCount -= takenBack.size;
-    for (const { step } of takenBack) this.#changed.push({ key: step.key, reason: 'deleted', canInclude: true, step });
+  async #verify(): Promise<readonly Key[] | undefined> {
+    await this.#followDeletions();
     const open = [...this.#left(), ...this.#changed.map(({ step }) => step)];
     const changedSince = await findChangedSince(this.#store, this.#plan, { done: this.#done, open }, this.#options);
     await this.#findUnplanned({ onProgress: (_, done, total) => this.#options.onProgress?.('verifying', done, total) });
-    return changedSince;
+    return this.#deletions.isComplete ? changedSince : undefined;
   }
 }

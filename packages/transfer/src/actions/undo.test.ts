@@ -3,7 +3,7 @@ import { MemoryStore } from '../testing/memory-store.js';
 import { planImport } from './compare.js';
 import { planDelete } from './delete.js';
 import { planMove } from './move.js';
-import type { Plan } from './plan.js';
+import { type Plan, transactionOf } from './plan.js';
 import { planRestore } from './restore.js';
 import { resumePlan, runPlan } from './run.js';
 import { planUndo, readWrites, type Undo, type UndoPlan, type Write, writesOf } from './undo.js';
@@ -172,16 +172,58 @@ it('refuses a revision of the future', async () => {
   await expect(readWrites(new MemoryStore(), 2)).rejects.toMatchObject({ code: 'transfer.undo.future' });
 });
 
-it('leaves a key deleted that others make and delete again while it runs', async () => {
-  const store = new MemoryStore().put(pairs(3));
+/** Deletes `count` keys, and plans the undo. `beforeWrite` gets the keys of each transaction that can write. */
+async function plannedUndo(count: number, beforeWrite: (keys: string[]) => void = () => {}) {
+  const store = new MemoryStore().put(pairs(count));
   const writes = await written(store, await planDelete(store, [{ folder: 'a/' }]));
   const plan = await planUndo(store, { writes, ...CHOICES });
-  store.put([['a/1001', 'theirs']]).delete('a/1001');
-  const report = await runPlan(store, plan);
-  expect([...store.content.keys()].sort()).toEqual(['a/1000', 'a/1002']);
-  expect(report).toMatchObject({ done: 2, total: 3, changed: [{ key: 'a/1001', reason: 'deleted' }] });
+  store.write = async (transaction) => {
+    if (transaction.conditions.every(({ revision }) => revision >= 0))
+      beforeWrite(transaction.operations.map(({ type, key }) => `${type} ${key}`));
+    return store.commit(transaction);
+  };
+  return { store, writes, plan };
+}
+
+it.each(['a/1001', 'a/1299'])('never writes %s if others make and delete it after the plan', async (key) => {
+  const sent: string[] = [];
+  const churn = () => store.put([[key, 'theirs']]).delete(key);
+  const { store, plan } = await plannedUndo(300, (keys) => {
+    if (sent.length === 0 && key === 'a/1299') churn();
+    sent.push(...keys);
+  });
+  if (key === 'a/1001') churn();
+  const report = await resumePlan(store, await runPlan(store, plan), 'without');
+  expect(report).toMatchObject({ done: 299, total: 300, changed: [{ key, reason: 'deleted' }] });
+  expect([sent.length, sent.includes(`put ${key}`), store.content.size]).toEqual([299, false, 299]);
   expect((await resumePlan(store, report, 'with')).ending).toBe('complete');
-  expect(store.content.size).toBe(3);
+  expect(store.content.size).toBe(300);
+});
+
+it('deletes a key again before its next write, if others make and delete it while its own is on the way', async () => {
+  const sent: string[] = [];
+  const { store, plan } = await plannedUndo(300, (keys) => {
+    if (sent.push(keys[0]!) === 1) store.put([['a/1001', 'theirs']]).delete('a/1001');
+  });
+  const report = await resumePlan(store, await runPlan(store, plan), 'without');
+  expect(sent.slice(0, 3)).toEqual(['put a/1000', 'delete a/1001', 'put a/1128']);
+  expect(report).toMatchObject({ done: 299, changed: [{ key: 'a/1001', reason: 'deleted' }] });
+});
+
+it('lists such a key in the next run, if it is killed in between', async () => {
+  const { store, writes, plan } = await plannedUndo(3);
+  store.put([['a/1001', 'theirs']]).delete('a/1001');
+  store.commit(transactionOf(plan.steps));
+  expect(await planUndo(store, { writes, ...CHOICES })).toMatchObject({ count: 0, changedSince: ['a/1001'] });
+});
+
+it('writes its plan after a compaction, and says that it could not check the keys', async () => {
+  const { store, plan } = await plannedUndo(3);
+  store.compacted = store
+    .put([['b', '1']])
+    .put([['b', '2']])
+    .put([['b', '3']]).revision;
+  expect(await runPlan(store, plan)).toMatchObject({ ending: 'complete', done: 3, changedSince: undefined });
 });
 
 it.each(['never', 'before the plan', 'after the plan'])(

@@ -1,6 +1,6 @@
 /* Plans to take writes back: those of an action, or those of one revision. */
 import type { Key } from '../bytes.js';
-import { ALL_KEYS, CompactedError, currentRevision, findTouched, replay } from '../history/replay.js';
+import { ALL_KEYS, CompactedError, currentRevision, findDeleted, replay } from '../history/replay.js';
 import { TransferError } from '../messages.js';
 import { isServerError } from '../refusals.js';
 import type { KeyRange, Store, StoredKey } from '../store.js';
@@ -97,17 +97,16 @@ export async function planUndo(store: Store, undo: Undo, options: RestoreOptions
     const selection = [...written.keys()].map((key) => ({ key }));
     const untouchedAt = selection[0] && (await currentRevision(store, selection[0].key));
     const present = new Map((await readSelection(store, selection, reading)).map((kv) => [kv.key, kv]));
-    const absent = new Map<Key, number>();
-    for (const [key, { kind, revision }] of written)
-      if (kind === 'deleted' && !present.has(key)) absent.set(key, revision);
-    const touched = await findTouched(store, absent, options);
+    const deletedAt = new Map<Key, number>();
+    for (const [key, { kind, revision }] of written) if (kind === 'deleted') deletedAt.set(key, revision);
+    const touched = await findDeleted(store, deletedAt, options);
     const earlier: StoredKey[] = [];
     const changedSince: Key[] = [];
     for (const [key, { kind, revision, before }] of written) {
       const kv = present.get(key);
       if (kind === 'deleted' ? !kv && !touched.has(key) : kv?.modRevision === revision) {
         if (before !== undefined) earlier.push(before);
-      } else if (kv?.value === before?.value && (!kv?.lease || kv.lease === before?.lease)) {
+      } else if (!touched.has(key) && kv?.value === before?.value && (!kv?.lease || kv.lease === before?.lease)) {
         // It is as it was before, for example after an interrupted undo.
         if (kv !== undefined) earlier.push(kv);
       } else {

@@ -1,7 +1,6 @@
 import type { Key } from '../bytes.js';
-import { findTouched } from '../history/replay.js';
 import type { Store } from '../store.js';
-import { type ActionOptions, type Plan, type Step, transactionOf } from './plan.js';
+import type { ActionOptions, Plan, Step } from './plan.js';
 import { type ChangedKey, type DoneStep, review } from './review.js';
 import { pagesOf, rangeOf, readKeys } from './selection.js';
 
@@ -30,35 +29,6 @@ export async function findChangedSince(
     onProgress?.('verifying', Math.min(at + maxTxnOps, done.length), done.length);
   }
   return keys;
-}
-
-/**
- * Deletes again the keys that the action has created although others had made and deleted them since the plan. One that
- * others have written since then stays, and so does one whose value no other key has any more.
- *
- * @returns the steps that it has taken back
- */
-export async function takeBackOvertaken(
-  store: Store,
-  { untouchedAt, steps }: Plan,
-  done: readonly DoneStep[],
-): Promise<ReadonlySet<DoneStep>> {
-  const takenBack = new Set<DoneStep>();
-  if (untouchedAt === undefined) return takenBack;
-  const needed = new Set(steps.flatMap(({ needs = [] }) => needs));
-  const created = done.filter(
-    ({ step, isFound }) =>
-      step.expected === 0 && step.value !== undefined && !isFound && !step.isAccepted && !needed.has(step.key),
-  );
-  const [since, until] = [() => untouchedAt, ({ revision }: DoneStep) => revision].map(
-    (revisionOf) => new Map(created.map((each) => [each.step.key, revisionOf(each)])),
-  );
-  const touched = await findTouched(store, since!, {}, until);
-  for (const each of created.filter(({ step }) => touched.has(step.key))) {
-    const removal = { key: each.step.key, value: undefined, expected: each.revision };
-    if ((await store.write(transactionOf([removal]))) !== undefined) takenBack.add(each);
-  }
-  return takenBack;
 }
 
 /** The keys that needed no step when the plan was made, and need one now. @param known  steps that are done or open */

@@ -70,36 +70,57 @@ export async function currentRevision(store: Pick<Store, 'range'>, key: Key): Pr
   return (await store.range(key, `${key}\0`, { limit: 1, keysOnly: true })).revision;
 }
 
+/** The history of some keys, also for a user who may not read the keys between them. */
+export class KeysHistory {
+  readonly #store: History & Pick<Store, 'range'>;
+  /** Sorted. Each part is watched as one range. */
+  readonly #parts: (readonly Key[])[];
+
+  constructor(store: History & Pick<Store, 'range'>, keys: Iterable<Key>) {
+    const sorted = [...keys].sort();
+    this.#store = store;
+    this.#parts = sorted.length === 0 ? [] : [sorted];
+  }
+
+  /**
+   * Visits the changes after a revision, those of each key in order. Changes of keys between them are among them.
+   *
+   * @returns the revision up to which it has read
+   */
+  async replayAfter(revision: number, options: ReplayOptions, visit: (change: KeyChange) => void): Promise<number> {
+    const parts = this.#parts;
+    if (parts.length === 0) return revision;
+    const span = { first: revision + 1, last: await currentRevision(this.#store, parts[0]![0]!) };
+    for (let at = 0; at < parts.length; ) {
+      const part = parts[at]!;
+      try {
+        for await (const change of replay(this.#store, { from: part[0]!, end: `${part.at(-1)}\0` }, span, options))
+          visit(change);
+        at++;
+      } catch (error) {
+        if (part.length === 1 || !isServerError(error, 'PermissionDenied')) throw error;
+        parts.splice(at, 1, part.slice(0, part.length >> 1), part.slice(part.length >> 1));
+      }
+    }
+    return span.last;
+  }
+}
+
 /**
- * Finds the keys that were written or deleted after a revision. A key that is absent now may have been put and deleted
- * again, which no read shows.
+ * Finds the keys that were deleted after a revision. A key that is absent now may have been put and deleted again, which
+ * no read shows.
  *
  * @param since  the revision for each key
- * @param until  for each key, a revision from which on its changes do not count
  */
-export async function findTouched(
+export async function findDeleted(
   store: History & Pick<Store, 'range'>,
   since: ReadonlyMap<Key, number>,
   options: ReplayOptions,
-  until?: ReadonlyMap<Key, number>,
 ): Promise<ReadonlySet<Key>> {
-  const touched = new Set<Key>();
-  const keys = [...since.keys()].sort();
-  if (keys.length === 0) return touched;
-  const first = [...since.values()].reduce((a, b) => Math.min(a, b)) + 1;
-  const last = await currentRevision(store, keys[0]!);
-  const search = async (part: readonly Key[]): Promise<void> => {
-    const range = { from: part[0]!, end: `${part.at(-1)}\0` };
-    try {
-      for await (const { key, revision } of replay(store, range, { first, last }, options))
-        if (revision > (since.get(key) ?? last) && revision < (until?.get(key) ?? Infinity)) touched.add(key);
-    } catch (error) {
-      // The user may not read some of the keys between these.
-      if (part.length === 1 || !isServerError(error, 'PermissionDenied')) throw error;
-      await search(part.slice(0, part.length >> 1));
-      await search(part.slice(part.length >> 1));
-    }
-  };
-  await search(keys);
-  return touched;
+  const deleted = new Set<Key>();
+  const oldest = [...since.values()].reduce((a, b) => Math.min(a, b), Infinity);
+  await new KeysHistory(store, since.keys()).replayAfter(oldest, options, ({ key, kind, revision }) => {
+    if (kind === 'deleted' && revision > (since.get(key) ?? Infinity)) deleted.add(key);
+  });
+  return deleted;
 }
