@@ -205,9 +205,6 @@ importers:
         specifier: 'catalog:'
         version: 2.9.1
     devDependencies:
-      '@kontiki/client':
-        specifier: workspace:^
-        version: link:../../packages/client
       axe-core:
         specifier: 4.14.1
         version: 4.14.1
@@ -1019,15 +1016,9 @@ importers:
       '@kontiki/client':
         specifier: workspace:^
         version: link:../../packages/client
-      '@kontiki/mvcc':
-        specifier: workspace:^
-        version: link:../../packages/mvcc
       '@kontiki/proto':
         specifier: workspace:^
         version: link:../../packages/proto
-      '@kontiki/raft':
-        specifier: workspace:^
-        version: link:../../packages/raft
       '@kontiki/sim':
         specifier: workspace:^
         version: link:../../packages/sim
@@ -1037,9 +1028,6 @@ importers:
       commander:
         specifier: 'catalog:'
         version: 14.0.3
-      level:
-        specifier: 'catalog:'
-        version: 10.0.0
 
   tools/setup/runtimes:
     devDependencies:

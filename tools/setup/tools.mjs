@@ -36,11 +36,6 @@ export const TOOLS = {
     script('nemesis', 'tools/nemesis', 'inject faults into real servers under load; --help lists the scenarios'),
     script('fuzz', 'tools/fuzz', 'feed damaged input to the parsers', 'installed'),
   ],
-  Measurements: [
-    script('bench:large', 'tools/bench', 'measure the memory and time of very large responses'),
-    script('console', 'apps/console', 'measure the web console with a million keys'),
-    script('console:tasks', 'apps/console', 'check that no action in the web console blocks the page'),
-  ],
   Build: [
     script('generate', 'packages/proto', 'generate the code for the .proto files', 'installed'),
     program('turbo', ['turbo', 'run'], 'run tasks of single packages'),
@@ -52,6 +47,5 @@ export const TOOLS = {
     program('release:version', ['node', 'tools/compat/src/releases/set-version.mjs'], 'set the next version'),
     script('release:package', 'tools/build', 'make the archive and the Debian package; see --build', 'installed'),
     script('release:record', 'tools/compat', 'record the data of a release'),
-    program('release:reproduce', ['node', 'tools/compat/src/releases/reproduce.mjs'], 'check that builds are equal'),
   ],
 };

@@ -1,7 +1,7 @@
 /**
  * The changes to the output of ts-proto that neither its options nor our reader and writer can make. Each one is either
- * required, or saves more than 5 % of a codec's time, which `measure.mjs` shows. The result is checked, so that changes
- * of the generator are detected here.
+ * required, or saves more than 5 % of a codec's time. The result is checked, so that changes of the generator
+ * are detected here.
  *
  * @typedef {(text: string, file: string) => string} Patch
  */
@@ -16,7 +16,7 @@ const ALWAYS_WRITTEN = new Set(['etcdserver.ts', 'raft.ts', 'snap.ts', 'wal.ts']
 const CLAMPED = /(?:Request|^Compare|^LeaderKey|^StatusResponse)$/;
 
 /** In the order in which they are applied. */
-export const PATCHES = {
+const PATCHES = {
   emptyBytes,
   rangeErrors,
   numbers,

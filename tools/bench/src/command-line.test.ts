@@ -30,7 +30,6 @@ describe('the command line', () => {
     expect(parse('--only', 'put').suite).toBeUndefined();
     expect(parse('--servers', 'etcd').servers).toEqual(['etcd']);
     expect(parse('--node-version', '20,26').nodeVersion).toEqual(['20', '26']);
-    expect(parse('--profile', 'get').profile?.name).toBe('get');
   });
 
   it('uses short defaults with --quick, except for given options', () =>

@@ -38,9 +38,6 @@ export interface Arguments {
   readonly node?: string;
   /** Versions or paths, beside the Node of the image. */
   readonly nodeVersion?: readonly string[];
-  readonly profile?: Load;
-  readonly profileFile?: string;
-  readonly profileFollower: boolean;
   readonly clients: boolean;
 }
 
@@ -67,9 +64,6 @@ interface Given
 export function parseArguments(argv: readonly string[]): Arguments {
   const program = command().parse(argv);
   const { quick, suite, ...given } = program.opts<Given>();
-  if (given.profileFile !== undefined && given.profile === undefined) {
-    program.error("error: option '--profile-file <path>' needs option '--profile <load>'");
-  }
   if (given.turns !== undefined && given.only?.every(({ canTakeTurns }) => canTakeTurns) !== true) {
     const able = loads.filter(({ canTakeTurns }) => canTakeTurns).map(({ name }) => name);
     program.error(`error: option '--turns <n>' needs option '--only' with some of ${able.join(',')}`);
@@ -135,24 +129,17 @@ function command(): Command {
       new Option(
         '--baseline <path>',
         'the main.js of another build of Kontiki, which runs alternately with this one',
-      ).conflicts(['save', 'profile', 'clients']),
+      ).conflicts(['save', 'clients']),
     )
     .addOption(
       new Option('--turns <n>', 'keep all servers of a run up, and split its --seconds into so many turns for each')
         .argParser(count)
-        .conflicts(['profile', 'clients']),
+        .conflicts(['clients']),
     )
-    .addOption(
-      new Option('--grpc-js', 'run Kontiki with --grpc-engine=grpc-js as well').conflicts([
-        'save',
-        'profile',
-        'clients',
-      ]),
-    )
+    .addOption(new Option('--grpc-js', 'run Kontiki with --grpc-engine=grpc-js as well').conflicts(['save', 'clients']))
     .addOption(
       new Option('--feature-gates <gates>', 'run Kontiki with these as well, such as FollowerCommit=true').conflicts([
         'save',
-        'profile',
         'clients',
       ]),
     )
@@ -163,17 +150,10 @@ function command(): Command {
       listOf(String),
     )
     .addOption(
-      new Option('--profile <load>', 'instead: profile Kontiki alone under one load')
-        .argParser(loadNamed)
-        .conflicts(['only', 'servers', 'runs', 'save', 'etcd', 'nodeVersion']),
-    )
-    .option('--profile-file <path>', 'with --profile: the file for the profile, for the developer tools of Chrome')
-    .addOption(
       new Option('--clients', "instead: our client beside etcd3's, on one server")
         .default(false)
-        .conflicts(['only', 'servers', 'save', 'etcd', 'nodeVersion', 'profile']),
-    )
-    .option('--profile-follower', 'with --profile of a cluster: profile a follower instead of the leader', false);
+        .conflicts(['only', 'servers', 'save', 'etcd', 'nodeVersion']),
+    );
 }
 
 export function positive(text: string): number {

@@ -1,4 +1,3 @@
-import { writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { enterNamespaces, nodeBinary, repositoryRoot, Volume } from '@kontiki-tools/harness';
 import type { BenchTarget } from './bench-target.js';
@@ -14,8 +13,6 @@ import type { Limit } from './limits/limit.js';
 import type { Load, LoadSettings } from './load.js';
 import { describeMachine, EXIT_MISSING, isOfCommit, type Machine, missing, openScratch } from './machine.js';
 import { paired } from './paired/paired.js';
-import { profileLoad } from './profile/profile-load.js';
-import { profileText } from './profile/text.js';
 import { type Report, reportText, saveReport } from './report/report.js';
 import { baselineOf } from './report/summary.js';
 import { plain } from './report/table.js';
@@ -23,7 +20,6 @@ import { estimateMinutes, MAX_SUITE_MINUTES } from './suites.js';
 import { sweep } from './sweep/sweep.js';
 import { compareInTurns } from './turns.js';
 
-const FUNCTIONS_SHOWN = 40;
 const SUBCOMMANDS = new Map(Object.entries({ sweep, paired }));
 
 process.once('SIGINT', () => process.exit(130));
@@ -37,16 +33,12 @@ try {
 }
 
 async function main(options: Arguments): Promise<number> {
-  const lacks = missing(
-    options.profile === undefined && !options.clients ? options.servers : ['kontiki'],
-    options.etcd,
-  );
+  const lacks = missing(options.clients ? ['kontiki'] : options.servers, options.etcd);
   if (lacks.length > 0) {
     for (const lack of lacks) console.error(`bench needs ${lack}`);
     return EXIT_MISSING;
   }
-  const { connections, streams, seconds, steadySeconds, warmUp, keys, kills, gigabytes, runs, etcd, node, profile } =
-    options;
+  const { connections, streams, seconds, steadySeconds, warmUp, keys, kills, gigabytes, runs, etcd, node } = options;
   const shape: LoadSettings = {
     connections,
     streams,
@@ -58,7 +50,7 @@ async function main(options: Arguments): Promise<number> {
     kills,
     gigabytes,
   };
-  const wanted = profile ? [profile] : options.clients ? [] : options.only;
+  const wanted = options.clients ? [] : options.only;
   const skipped = new Map(wanted.flatMap((load) => lackOf(load, shape).map((lack) => [load, lack] as const)));
   const only = wanted.filter((load) => !skipped.has(load));
   const isHopeless = skipped.size > 0 && (only.length === 0 || options.save);
@@ -71,12 +63,6 @@ async function main(options: Arguments): Promise<number> {
   const kontiki: BenchTarget = { name: 'kontiki', kind: 'kontiki', node: path, ...nodeOptions };
   console.error(`Kontiki runs on Node ${version}`);
   const scratch = openScratch();
-  if (profile !== undefined) {
-    const profiled = await profileLoad(profile, kontiki, shape, scratch, options.profileFollower);
-    console.log(profileText(profiled, profile.title, FUNCTIONS_SHOWN));
-    if (options.profileFile !== undefined) writeFileSync(options.profileFile, profiled.profile);
-    return 0;
-  }
   if (options.clients) {
     console.log(plain(await compareClients({ runs, seconds, warmUpSeconds: warmUp }, path)));
     return 0;

@@ -47,11 +47,6 @@ export function cpuSecondsOf(pid: number): number | undefined {
   }
 }
 
-/** The same for the main thread, which runs JavaScript in Node. @throws Error if it has ended */
-export function mainThreadSecondsOf(pid: number): number {
-  return parseCpuSeconds(readFileSync(`/proc/${pid}/task/${pid}/stat`, 'latin1'));
-}
-
 /**
  * Starts to count the CPU time of a process in nanoseconds instead of ticks, which are too coarse for an idle one. A
  * thread that ends meanwhile is not counted.

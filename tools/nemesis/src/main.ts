@@ -9,12 +9,9 @@ import { copies } from './copies/command.js';
 import { crash } from './crash/command.js';
 import { NEMESES, runNemesis } from './faults/run.js';
 import { runLocks } from './locks/run.js';
-import { mvccLevel } from './mvcc-level/command.js';
-import { raftLevel } from './raft-level/command.js';
 import { runRebuilds } from './rebuilds/run.js';
 import { type NemesisReport, type RunOptions, saveEvidence } from './scenario.js';
 import { addTroubleCommand } from './trouble/command.js';
-import { years } from './years/command.js';
 
 interface StartArguments {
   readonly size: number;
@@ -125,7 +122,7 @@ for (const one of SCENARIOS) {
   command.option('--no-gate', 'without FollowerCommit');
 }
 addTroubleCommand(nemesis);
-for (const command of [crash, copies, flood, smallContainer, raftLevel, mvccLevel, years]) nemesis.addCommand(command);
+for (const command of [crash, copies, flood, smallContainer]) nemesis.addCommand(command);
 // Exiting in this way also stops the members.
 process.once('SIGTERM', () => process.exit(143));
 const interrupted = (): never => process.exit(130);

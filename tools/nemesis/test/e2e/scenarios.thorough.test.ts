@@ -1,4 +1,6 @@
+import { SmallDisk } from '@kontiki-tools/harness';
 import { describe, expect, it } from 'vitest';
+import { runSchedules } from '../../src/clients/run-schedules.js';
 import { runLocks, TIMINGS } from '../../src/locks/run.js';
 import { expectNoViolations, needs, runScenario, seed } from './scenario.js';
 
@@ -24,6 +26,24 @@ describe('a cluster of real processes keeps its guarantees', () => {
   it('while a follower catches up with a snapshot', async (context) => {
     needs('kontiki', context);
     expectNoViolations(await runScenario('lagging', {}));
+  });
+
+  it('while read replicas fall behind, and outnumber the voters that run', async (context) => {
+    needs('kontiki', context);
+    expectNoViolations(await runScenario('read-replicas', { flags: quickly }));
+  });
+
+  it.skipIf(!SmallDisk.isPossible('ext4'))('while the disks of all members are full', async (context) => {
+    needs('kontiki', context);
+    expectNoViolations(await runScenario('full-disk', {}));
+  });
+});
+
+describe('a scheduled job', () => {
+  it('never runs twice for one occurrence while its instances and the members fail', async (context) => {
+    needs('kontiki', context);
+    const report = await runSchedules({ kind: 'kontiki', seed, members: 3, rounds: 1, minutes: 0.25 });
+    expect(report.violations, `seed ${seed}\n${report.lines.join('\n')}`).toEqual([]);
   });
 });
 
