@@ -779,6 +779,9 @@ importers:
 
   packages/transfer:
     dependencies:
+      '@kontiki/std':
+        specifier: workspace:^
+        version: link:../std
       diff:
         specifier: 'catalog:'
         version: 10.0.1

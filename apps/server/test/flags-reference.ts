@@ -67,7 +67,7 @@ export function flagsReference(): string {
     '  YAML 1.1 syntax, such as `yes` and `8e9`. Keys without a value are ignored.',
     '- Spellings such as `data_dir` and `dataDir` are accepted with a warning. Keys that look like typos are',
     '  rejected. Other unknown keys are ignored with a warning, as are earlier values of a repeated top-level key.',
-    '- The file may be UTF-8 or UTF-16, with any line endings. Only its first YAML document is used.',
+    '- The file may be UTF-8, or UTF-16 with a byte-order mark. Only its first YAML document is used.',
     '- The file is limited to 1 MiB. After aliases are expanded, it may have 10,000 keys and values in 64 levels.',
     '',
     'Some flags and variables are unsafe to ignore. The member refuses to start if one of these is set along with a',

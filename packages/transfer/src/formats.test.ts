@@ -20,11 +20,9 @@ describe.each([
 ])('%s', (name, file) => {
   it('has the same keys in every encoding, with every line end', async () => {
     for (const text of ['\n', '\r\n', '\r'].map((end) => file.replaceAll('\n', end))) {
-      for (const marked of [text, `\ufeff${text}`]) {
-        const wide = (): Buffer => Buffer.from(marked, 'utf16le');
-        for (const bytes of [encodeText(marked), wide(), wide().swap16()])
-          expect(await read(name, bytes)).toEqual(['__proto__ → a', 'café → 5 €', 'empty → ']);
-      }
+      const wide = (): Buffer => Buffer.from(`\ufeff${text}`, 'utf16le');
+      for (const bytes of [encodeText(text), encodeText(`\ufeff${text}`), wide(), wide().swap16()])
+        expect(await read(name, bytes)).toEqual(['__proto__ → a', 'café → 5 €', 'empty → ']);
     }
   });
 });

@@ -37,6 +37,8 @@ export const MESSAGES = {
   'transfer.emptyKey': 'line {line}: a key must not be empty',
   'transfer.encoding':
     'line {line}: the file is neither UTF-8 nor UTF-16; save it as UTF-8, for example with iconv -f ITS-ENCODING -t UTF-8',
+  'transfer.nul':
+    'line {line}: the file contains a NUL character; remove it. If this is UTF-16 without a byte-order mark, convert it with iconv -f UTF-16LE -t UTF-8, or -f UTF-16BE if it begins with NUL',
   'transfer.env.hash':
     'line {line}: some programs end a value at #, and others do not; put the value in quotes, or a space before a comment',
   'transfer.env.quote':

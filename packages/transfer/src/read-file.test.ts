@@ -37,10 +37,9 @@ const FILES = {
 describe.each(Object.entries(FILES))('%s', (_, file) => {
   it('has the same keys in every encoding, with every line end', async () => {
     for (const text of ['\n', '\r\n', '\r'].map((end) => file.replaceAll('\n', end))) {
-      for (const marked of [text, `\ufeff${text}`]) {
-        const wide = (): Buffer => Buffer.from(marked, 'utf16le');
-        for (const bytes of [encodeText(marked), wide(), wide().swap16()]) expect(await read(bytes)).toEqual(CITY);
-      }
+      const wide = (): Buffer => Buffer.from(`\ufeff${text}`, 'utf16le');
+      for (const bytes of [encodeText(text), encodeText(`\ufeff${text}`), wide(), wide().swap16()])
+        expect(await read(bytes)).toEqual(CITY);
     }
   });
 });
@@ -106,7 +105,8 @@ const aliases = (first: string, next: (before: string) => string, levels: number
 
 it.each<[string, string | Uint8Array, RegExp]>([
   ['Windows-1252', toBytes(`{${'\r\n'.repeat(3000)}"a": "Z\xfcrich"}`), /^line 3001: .* save it as UTF-8/],
-  ['UTF-32', toBytes('\xff\xfe\0\0{\0\0\0}\0\0\0'), /save it as UTF-8/],
+  ['UTF-32', toBytes('\xff\xfe\0\0{\0\0\0}\0\0\0'), /^line 1: .* NUL/],
+  ['UTF-16 without a byte-order mark', Buffer.from('a: 1', 'utf16le'), /^line 1: .* iconv -f UTF-16LE -t UTF-8/],
   ['nothing', ' \n# a\n', /is empty/],
   ['a missing comma', '{\n"a": 1\n"b": 2}', /^line 3, column 1: this is not valid JSON/],
   ['typographic quotes', '{"a": “b”}', /^line 1, column 7/],

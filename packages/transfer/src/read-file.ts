@@ -1,5 +1,5 @@
+import { decodeFile, EncodingError, encodingOf } from '@kontiki/std/internal';
 import type { Key } from './bytes.js';
-import { decodeFile, decodeStart } from './decode-file.js';
 import { Entries, type Entry, type Note, nameOf } from './entries.js';
 import { EXPORT_MARK, type FileFormat, isLayout, type Layout, type Syntax } from './formats.js';
 import { MAX_ESCAPES, MAX_FILE_BYTES, MAX_LINES, MAX_TEXT_BYTES, MAX_YAML_BYTES } from './limits.js';
@@ -45,6 +45,8 @@ export interface ImportFile {
 
 type TextSyntax = Exclude<Syntax, 'json' | 'yaml'>;
 
+/** The beginning of a file, which tells its format. */
+const START_BYTES = 4096;
 const LINE_END = /\r\n?|\n/g;
 const EXPORT_START = new RegExp(`^\\s*\\{\\s*"${EXPORT_MARK}"`);
 
@@ -70,7 +72,7 @@ export async function readImportFile(bytes: Uint8Array, options: ReadOptions = {
   const sorted = entries.sorted(options.stripPrefix ?? '', options.prefix ?? '');
   const { doubt, notes, commonPrefix } = entries;
   if (doubt !== undefined && options.format === undefined) {
-    const named = syntax ?? (beginsAsJson(normalized(decodeFile(bytes))) ? 'json' : 'yaml');
+    const named = syntax ?? (beginsAsJson(normalized(textOf(bytes))) ? 'json' : 'yaml');
     throw new TransferError(`transfer.${doubt.kind}`, { line: doubt.line, format: named });
   }
   return settleLeases({ format, entries: sorted, notes, commonPrefix }, options.skipsLeased);
@@ -111,7 +113,7 @@ async function readText(
   profiles: readonly string[],
   entries: Entries,
 ): Promise<TextSyntax> {
-  const source = decodeFile(bytes);
+  const source = textOf(bytes);
   if (hasMoreThan(MAX_LINES, LINE_END, source))
     throw new TransferError('transfer.lines', { format: syntax, max: MAX_LINES });
   if (hasMoreThan(MAX_ESCAPES, /\\/g, source)) throw new TransferError('transfer.parts', { max: MAX_ESCAPES });
@@ -139,7 +141,7 @@ async function readDocuments(
     !beginsAsJson(`${decodeStart(bytes).replace(/^\s*```\w*/, '')}{`)
   )
     throw new TransferError('transfer.yamlSize', { max: MAX_YAML_BYTES });
-  const text = normalized(decodeFile(bytes));
+  const text = normalized(textOf(bytes));
   if (syntax === undefined && chosen === undefined) checkUnnamed(text);
   const documents = await parse(text, syntax);
   const isSpring = profiles.length > 0 || (documents.length > 1 && documents.some((each) => hasCondition(each)));
@@ -160,6 +162,22 @@ async function readDocuments(
 /** Whether a document of YAML overrides earlier ones. Objects of Kubernetes are separate things with the same names. */
 function isSettings(document: Node): boolean {
   return document.kind === 'map' && (fieldOf(document, 'apiVersion') && fieldOf(document, 'kind')) === undefined;
+}
+
+/** @throws TransferError */
+function textOf(bytes: Uint8Array): string {
+  try {
+    // A tool that takes the byte-order mark for text writes another one before it.
+    return decodeFile(bytes).replace(/^\ufeff+/, '');
+  } catch (error) {
+    if (!(error instanceof EncodingError)) throw error;
+    throw new TransferError(error.problem === 'nul' ? 'transfer.nul' : 'transfer.encoding', { line: error.line });
+  }
+}
+
+/** The first characters of a file, whether it is valid or not. */
+function decodeStart(bytes: Uint8Array): string {
+  return new TextDecoder(encodingOf(bytes)).decode(bytes.subarray(0, START_BYTES));
 }
 
 function normalized(text: string): string {

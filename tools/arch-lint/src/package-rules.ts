@@ -90,7 +90,7 @@ export const PACKAGES: Readonly<Record<string, PackageRules>> = {
   proxy: { internal: ['std', 'proto', 'grpc', 'auth', 'daemon'], external: {}, ioAllowed: [''] },
   diagnosis: { internal: [], external: {}, ioAllowed: [] },
   transfer: {
-    internal: [],
+    internal: ['std'],
     external: {
       diff: ['differences.ts'],
       'dot-properties': ['read-properties.ts'],

@@ -3,7 +3,6 @@
  * to every config.yml.
  */
 import { existsSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
 import { readConfigFile } from '@kontiki/daemon/settings';
 import { replaceFile } from '../files/durable-files.js';
 import { readEditedFile } from '../files/edited-file.js';
@@ -112,9 +111,8 @@ export async function configuredTexts(
         `there is no ${file}: copy it back from the member, or if that was removed, run \`${folder.command('cluster sync')}\``,
       );
     const before = await readEditedFile(file);
-    // The operator's lines are checked first, so that an error has the line number of the present file. A member
-    // needs the right encoding in comments too, which only the bytes show.
-    const present = readConfigFile(before.includes('\ufffd') ? await readFile(file) : blankSharedLines(before), file);
+    // The operator's lines are checked first, so that an error has the line number of the present file.
+    const present = readConfigFile(blankSharedLines(before), file);
     if ('problem' in present)
       throw new Error(`${name} would not start: ${present.problem}. Correct that, and repeat this command`);
     const text = shared === undefined ? before : await readWith(file, (own) => configure(own, name, { shared }));

@@ -1,19 +1,11 @@
 import { readFile } from 'node:fs/promises';
-import { decodeText } from '@kontiki/daemon/flags';
+import { decodeFile } from '@kontiki/std/internal';
 
-/** A byte that is not UTF-8, before any comment of its line. */
-const INVALID_VALUE = /^[^#\r\n]*\ufffd/m;
-
-/**
- * Reads a YAML file that people edit. UTF-8 is returned as it is, and UTF-16 is decoded.
- *
- * @throws Error if anything but its comments has another encoding
- */
+/** Reads a file that people edit, and keeps its line ends. @throws Error that names the file */
 export async function readEditedFile(file: string): Promise<string> {
   const bytes = await readFile(file);
-  const text = bytes.toString();
   try {
-    return bytes.includes(0) || INVALID_VALUE.test(text) ? decodeText(bytes) : text;
+    return decodeFile(bytes);
   } catch (cause) {
     throw new Error(`${file} ${(cause as Error).message}`, { cause });
   }

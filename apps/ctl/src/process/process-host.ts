@@ -3,6 +3,7 @@ import { basename } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as delay } from 'node:timers/promises';
 import { decodeSecret } from '@kontiki/daemon/flags';
+import { encodingOf } from '@kontiki/std/internal';
 import type { ProcessSignals } from '@kontiki/std/node';
 import { toText } from '../formats/text.js';
 import { runChild } from './child-program.js';
@@ -96,9 +97,8 @@ class ProcessInput implements Input {
 
   async readSecret(): Promise<string> {
     const line = (await this.#nextLine()) ?? (await this.readAll(MAX_INPUT_BYTES));
-    // UTF-16 must be decoded before it can be split into lines. Text in UTF-8 has none of these bytes.
-    const isUtf16 = line.some((byte) => byte === 0 || byte >= 0xfe);
-    if (!isUtf16) return decodeInput(line);
+    // UTF-16 must be decoded before it can be split into lines.
+    if (encodingOf(line) === 'utf-8') return decodeInput(line);
     const [secret = '', ...others] = decodeInput(Buffer.concat([line, await this.readAll(MAX_INPUT_BYTES)])).split(
       '\n',
     );

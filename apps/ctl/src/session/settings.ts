@@ -1,6 +1,6 @@
 import { statSync } from 'node:fs';
 import { type ConnectionOptions, createSecureContext } from 'node:tls';
-import { trustOnly } from '@kontiki/daemon/tls';
+import { pemText, trustOnly } from '@kontiki/daemon/tls';
 import { readSmallFileSync } from '@kontiki/std/node';
 import type { Invocation } from '../command-line/command.js';
 import type { Flags } from '../command-line/flag.js';
@@ -159,9 +159,7 @@ const MAX_PEM_BYTES = 16 * 2 ** 20;
 
 function readFile(path: string): Buffer {
   try {
-    // Only the ASCII of the file matters. Without its zeros and its byte-order mark, UTF-16 is that.
-    const text = readSmallFileSync(path, MAX_PEM_BYTES).toString('latin1').replaceAll('\0', '');
-    return Buffer.from(text.replace(/^[\x80-\xff]+/, '').replace(/\r\n?/g, '\n'), 'latin1');
+    return Buffer.from(pemText(readSmallFileSync(path, MAX_PEM_BYTES)));
   } catch (error) {
     throw badArguments(systemMessage('open', path, error));
   }

@@ -161,11 +161,11 @@ it.each<[string, (text: string) => string | Buffer]>([
   expect((await configure()).stdout).not.toContain('new settings');
 });
 
-it('settings.yml may have another encoding in its comments, but not in its values', async () => {
+it('settings.yml in another encoding is refused until it is saved as UTF-8', async () => {
   writeFileSync(bench.at('c/settings.yml'), '# für alle\nmax-learners: 2\n', 'latin1');
+  expect((await configure()).stderr).toContain('settings.yml is neither UTF-8 nor UTF-16 (line 1): save it as UTF-8');
+  writeFileSync(bench.at('c/settings.yml'), '# für alle\nmax-learners: 2\n');
   expect(await configure()).toMatchObject({ code: 0 });
-  writeFileSync(bench.at('c/settings.yml'), 'audit-log: prüfung.log\n', 'latin1');
-  expect((await configure()).stderr).toContain('save it as UTF-8');
 });
 
 it('a misspelled key in a config.yml is refused, and an unknown one is named, as by the member', async () => {

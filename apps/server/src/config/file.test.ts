@@ -149,7 +149,8 @@ describe('a configuration file', () => {
   it('is rejected if its encoding is unknown', () => {
     expect(read(Buffer.from('name: b\xfccher', 'latin1'))).toEqual({
       kind: 'fail',
-      message: 'c.yml is neither UTF-8 nor UTF-16 (line 1): save it as UTF-8',
+      message:
+        'c.yml is neither UTF-8 nor UTF-16 (line 1): save it as UTF-8, for example with iconv -f ITS-ENCODING -t UTF-8',
     });
   });
 });

@@ -8,7 +8,7 @@ const MAX_PASSWORD_FILE_BYTES = 64 * 1024;
  * Decodes a secret from a file, standard input or a variable that was filled from a file. Removes a byte-order mark and
  * final newlines, which editors and `echo` add. Spaces are part of the secret.
  *
- * @throws Error if bytes are neither UTF-8 nor UTF-16; its message continues after the name of the source
+ * @throws EncodingError
  */
 export function decodeSecret(content: Uint8Array | string): string {
   const text = decodeText(content);

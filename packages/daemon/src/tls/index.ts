@@ -11,5 +11,6 @@ export { TlsHandshaker } from './handshaker.js';
 export { checkPermissions, isReadableByAll } from './key-permissions.js';
 export type { Lifetime } from './lifetimes.js';
 export type { TlsOptions, TlsSide } from './options.js';
+export { pemText } from './pem.js';
 export { privateKeyOf, publicKeyOf, readBytes, readPemFile } from './pem-file.js';
 export { type DialTlsOptions, trustOnly } from './trust-only.js';

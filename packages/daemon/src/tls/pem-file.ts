@@ -1,9 +1,8 @@
 import { createPrivateKey, createPublicKey } from 'node:crypto';
 import { readSmallFile } from '@kontiki/std/node';
 import { openProblem } from '../flags/open-problem.js';
-import { decodeAsciiText } from '../flags/text-file.js';
 import { Tag } from './der.js';
-import { describeContent, type PemBlock, pemBlocks } from './pem.js';
+import { describeContent, type PemBlock, pemBlocks, pemText } from './pem.js';
 
 /** The revocation lists of large public authorities have tens of megabytes. */
 const MAX_FILE_BYTES = 64 * 2 ** 20;
@@ -18,7 +17,7 @@ export interface PemFile {
 /** @throws Error that names the file and says why it cannot be read */
 export async function readPemFile(path: string): Promise<PemFile> {
   const bytes = await readBytes(path);
-  const blocks = bytes[0] === Tag.Sequence ? [] : inFile(path, () => pemBlocks(decodeAsciiText(bytes)));
+  const blocks = bytes[0] === Tag.Sequence ? [] : inFile(path, () => pemBlocks(pemText(bytes)));
   return { path, bytes, blocks };
 }
 

@@ -17,10 +17,21 @@ const HEADER = /^[\w-]+:.*$/gm;
 const LINE = 64;
 
 /**
+ * The ASCII characters of a PEM file, with LF. Its blocks have no others, so its encoding does not matter: what tools
+ * write around them may be anything, and UTF-16 only adds zeros and a byte-order mark.
+ */
+export function pemText(bytes: Uint8Array): string {
+  return Buffer.from(bytes)
+    .toString('latin1')
+    .replace(/[\0\x80-\xff]/g, '')
+    .replace(/\r\n?/g, '\n');
+}
+
+/**
  * The blocks of a PEM file. What stands between them is passed over, and so are spaces, indentation and line ends inside
  * them, also those that a program has written as `\n`.
  *
- * @param text as `decodeAsciiText` gives it
+ * @param text as {@link pemText} gives it
  * @throws Error when the last block was cut off
  * @see RFC 7468
  */

@@ -1,6 +1,5 @@
-import { decodeAsciiText } from '../flags/text-file.js';
 import { readDer, readElement, Tag } from './der.js';
-import { pemBlocks } from './pem.js';
+import { pemBlocks, pemText } from './pem.js';
 
 /**
  * Reads the serial numbers of certificate revocation lists, in DER or PEM. Like etcd, it ignores issuers and
@@ -11,7 +10,7 @@ import { pemBlocks } from './pem.js';
  * @see RFC 5280 §5.1
  */
 export function revokedSerials(file: Uint8Array): ReadonlySet<string> {
-  const lists = file[0] === Tag.Sequence ? derListsOf(file) : listsOf(decodeAsciiText(file));
+  const lists = file[0] === Tag.Sequence ? derListsOf(file) : listsOf(pemText(file));
   if (lists.length === 0) throw new Error('contains no certificate revocation list');
   const serials = new Set<string>();
   for (const list of lists) {

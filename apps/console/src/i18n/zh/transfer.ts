@@ -29,6 +29,8 @@ export const transfer: Readonly<Record<MessageId, string>> = {
   'transfer.empty': '文件为空',
   'transfer.emptyKey': '第 {line} 行：键不能为空',
   'transfer.encoding': '第 {line} 行：文件既不是 UTF-8 也不是 UTF-16；请另存为 UTF-8，例如 iconv -f GBK -t UTF-8',
+  'transfer.nul':
+    '第 {line} 行：文件含有 NUL 字符，请将其删除。如果文件是不带字节顺序标记的 UTF-16，请用 iconv -f UTF-16LE -t UTF-8 转换；若文件以 NUL 开头，则用 -f UTF-16BE',
   'transfer.env.hash': '第 {line} 行：有的程序在 # 处结束值，有的不会；请给值加引号，或在注释前加空格',
   'transfer.env.quote':
     '第 {line} 行：该值在第 {last} 行的结束引号之后还有文本；请用双引号括起该值，并在其中每个双引号前加反斜杠',

@@ -3,6 +3,7 @@ import { Agent as HttpsAgent } from 'node:https';
 import { homedir } from 'node:os';
 import { S3Client, type S3ClientConfig } from '@aws-sdk/client-s3';
 import { decodeSecret } from '@kontiki/daemon/flags';
+import { pemText } from '@kontiki/daemon/tls';
 import { systemResolver } from '@kontiki/std/node';
 import { loadSharedConfigFiles, parseKnownFiles } from '@smithy/core/config';
 import { BackupError } from '../errors.js';
@@ -95,7 +96,7 @@ async function readFiles({ usesMetadataService }: S3Settings): Promise<Files> {
 async function readCaBundle(path: string): Promise<string> {
   const refused = (reason: string): BackupError =>
     new BackupError('REFUSED', `the CA bundle ${path} ${reason}: check AWS_CA_BUNDLE, or ca_bundle in the profile`);
-  const text = await readFile(path.replace(/^~(?=\/)/, homedir), 'utf8').catch(({ code }: NodeJS.ErrnoException) => {
+  const text = await readFile(path.replace(/^~(?=\/)/, homedir)).then(pemText, ({ code }: NodeJS.ErrnoException) => {
     throw refused(`cannot be read (${code})`);
   });
   if (!text.includes('-----BEGIN CERTIFICATE-----')) throw refused('has no certificate in PEM format');

@@ -54,7 +54,7 @@ async function keepBackupMachine(folder: ClusterFolder, name: string, address: s
   const text = existsSync(file) ? await readEditedFile(file) : '';
   if (machineIn(text) !== name || address === name) return [];
   const line = `backup-machine: ${JSON.stringify(address)}`;
-  const changed = text.replace(/(?<=^\ufeff?)backup-machine:.*/gm, () => line);
+  const changed = text.replace(/^backup-machine:.*/gm, () => line);
   if (machineIn(changed) !== address) throw new Error(`${file} names ${name}. Write this there instead: ${line}`);
   await replaceFile(file, changed);
   return [`The backup stays on that machine, so ${file} now has ${line}`];
