@@ -244,6 +244,7 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       '@preact/signals': [''],
       // For build.mjs.
       esbuild: [],
+      'node-diff3': ['values/merge.ts'],
       preact: [''],
       yaml: ['worker/jobs.ts', 'kubernetes/object.ts'],
     },

@@ -22,7 +22,7 @@ const PARSERS = ['dot-properties', 'papaparse', 'smol-toml', 'yaml'];
 const ALLOWED: Readonly<Record<string, readonly string[]>> = {
   'apps/console': [
     // Built into the page, which runs in browsers: nothing of it is installed with the server.
-    ...['@preact/signals', '@preact/signals-core', 'diff', 'preact', ...PARSERS],
+    ...['@preact/signals', '@preact/signals-core', 'diff', 'node-diff3', 'preact', ...PARSERS],
     // Its tables and its tree.
     ...['@tanstack/store', '@tanstack/table-core', '@tanstack/virtual-core'],
     // Builds the page, also for `npm start`, which installs no dev dependencies.

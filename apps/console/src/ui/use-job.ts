@@ -12,8 +12,13 @@ export interface JobState<Name extends JobName> {
  * Runs a job for each input, one at a time: of the inputs that come meanwhile only the last is run. So a key that
  * changes faster than it can be shown is still shown.
  * @param input  the same object as long as nothing has changed; `undefined` runs nothing
+ * @param maxMs  a job that takes longer is ended, and has an error
  */
-export function useJob<Name extends JobName>(name: Name, input: JobInput<Name> | undefined): JobState<Name> {
+export function useJob<Name extends JobName>(
+  name: Name,
+  input: JobInput<Name> | undefined,
+  maxMs?: number,
+): JobState<Name> {
   const [state, setState] = useState<Omit<JobState<Name>, 'isStale'> & { readonly input?: unknown }>({});
   const runner = useRef({ input, isRunning: false, closed: new AbortController() }).current;
   runner.input = input;
@@ -23,7 +28,8 @@ export function useJob<Name extends JobName>(name: Name, input: JobInput<Name> |
     for (let last: unknown; runner.input !== undefined && runner.input !== last && !signal.aborted; ) {
       const current = runner.input;
       last = current;
-      await runJob(name, current, { signal }).then(
+      const limited = maxMs === undefined ? signal : AbortSignal.any([signal, AbortSignal.timeout(maxMs)]);
+      await runJob(name, current, { signal: limited }).then(
         (result) => setState({ input: current, result }),
         (error: Error) => setState({ input: current, error }),
       );

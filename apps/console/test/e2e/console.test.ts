@@ -97,6 +97,20 @@ describe.skipIf(launchOptions === undefined)('the console of a cluster of three'
     expect(await web.stored('config/app.yaml')).toBe('host: b\nport: 1\nlog: yes');
   });
 
+  it('offers both sides as a whole if their merge does not end', async () => {
+    const digits = (seed: number): string =>
+      Array.from({ length: 200_000 }, () => (seed = (seed * 48_271) % 2_147_483_647) % 10).join('\n');
+    await web.put('digits', digits(1));
+    await web.open('#/keys?key=digits');
+    await web.click('Edit');
+    await web.write('mine');
+    await web.put('digits', digits(2));
+    await web.save();
+    await web.click('Use the merged text');
+    await web.save();
+    await expect.poll(() => web.stored('digits')).toBe('mine');
+  });
+
   it('keeps an edit in another format, and while another key is looked at', async () => {
     const { page } = web;
     await web.put('draft', 'before');

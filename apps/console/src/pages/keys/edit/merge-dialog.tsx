@@ -19,10 +19,13 @@ interface MergeDialogProps {
   readonly onCancel: () => void;
 }
 
+/** After this time the two texts count as one conflict. */
+const MAX_MERGE_MS = 5000;
+
 /** Shows two changes of the same value merged, and asks which side wins where both changed the same lines. */
 export function MergeDialog({ base, mine, theirs, isText, onMerged, onCancel }: MergeDialogProps): JSX.Element {
   const input = useMemo(() => (isText ? ([base, mine, theirs] as const) : undefined), [base, mine, theirs, isText]);
-  const { result, error, isStale } = useJob('merge', input);
+  const { result, error, isStale } = useJob('merge', input, MAX_MERGE_MS);
   const lineEnd = useMemo(() => lineEndOf(base, mine, theirs), [base, mine, theirs]);
   // Without the worker, too, the user can choose a side.
   const parts: readonly MergePart[] | undefined =
