@@ -1,12 +1,23 @@
 /**
- * For the simulator of this repository: the member without its process. Not built, and not published.
+ * For the simulator and the fuzzer of this repository: the member without its process, and its parsers. Not built, and
+ * not published.
  *
  * @packageDocumentation
  */
 
-export { NO_FEATURES, type RaftFeatures, withFeatures } from '@kontiki/rafthttp';
+export {
+  AppendDecoder,
+  AppendEncoder,
+  MessageDecoder,
+  MessageEncoder,
+  NO_FEATURES,
+  PeerError,
+  type RaftFeatures,
+  withFeatures,
+} from '@kontiki/rafthttp';
 export type { ServerOptions } from './config/options.js';
 export { parseCommandLine } from './config/parse.js';
+export { parseRequests } from './gateway/parse-requests.js';
 export type { MemberLimits, MemberPorts, PeerOptions, PeerTransportPort } from './member/dependencies.js';
 export type { LocalMember } from './member/local-member.js';
 export { createMetrics } from './observability/metrics.js';

@@ -7,13 +7,11 @@
 
 export { WrongPasswords } from './adapters/wrong-passwords.js';
 export { AuthState, ROOT } from './auth-state.js';
-export { Backoff, type BackoffOptions } from './backoff.js';
+export type { BackoffOptions } from './backoff.js';
 export type { Credential, HashOptions } from './check-arguments.js';
 export { Authenticator, type AuthenticatorOptions } from './driver/authenticator.js';
 export { AuthError, type AuthErrorCode } from './errors.js';
-export { KeyRanges, rangeOf } from './key-ranges.js';
 export type { Passwords } from './passwords.js';
 export type { AuthStore } from './store.js';
-export { TokenTable, type TokenTableOptions } from './token-table.js';
 export type { Tokens } from './tokens.js';
 export type { Access, AuthContent, Identity, Key, KeyRange, Permission, Role, User } from './types.js';

@@ -4,6 +4,6 @@
  * @packageDocumentation
  */
 
-export { BcryptPasswords, type BcryptPasswordsOptions, PASSWORD_BYTES_MAX } from './adapters/bcrypt-passwords.js';
+export { BcryptPasswords, type BcryptPasswordsOptions } from './adapters/bcrypt-passwords.js';
 export { JWT_ALGORITHMS, type JwtAlgorithm, JwtTokens, type JwtTokensOptions } from './adapters/jwt-tokens.js';
 export { type PendingToken, SimpleTokens, type SimpleTokensOptions } from './adapters/simple-tokens.js';

@@ -15,3 +15,6 @@ export interface Passwords {
   /** Resolves after all running calls. */
   close(): Promise<void>;
 }
+
+/** bcrypt ignores all further bytes. */
+export const PASSWORD_BYTES_MAX = 72;

@@ -2,7 +2,9 @@ import { SeededRandom } from '@kontiki/std';
 import { describe, expect, it } from 'vitest';
 import { PageFile } from './page-file.js';
 import { DatabaseReader } from './reader.js';
-import { bytesOf, MemoryPages, metaPage, readNaively, writeNaively } from './testing/index.js';
+import { MemoryPages, readNaively, writeNaively } from './testing/index.js';
+import { bytesOf } from './testing/naive-model.js';
+import { metaPage } from './testing/naive-writer.js';
 import { DatabaseWriter } from './writer.js';
 
 const PAGE_BYTES = 1024;

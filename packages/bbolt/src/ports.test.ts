@@ -5,7 +5,7 @@ import { nodeFileSystem } from '@kontiki/std/node';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { fileSink, fileSource } from './ports.js';
 import { DatabaseReader } from './reader.js';
-import { bytesOf, latin1 } from './testing/index.js';
+import { bytesOf, latin1 } from './testing/naive-model.js';
 import { DatabaseWriter } from './writer.js';
 
 let directory: string;

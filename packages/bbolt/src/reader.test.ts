@@ -2,7 +2,8 @@ import { SeededRandom } from '@kontiki/std';
 import { describe, expect, it } from 'vitest';
 import type { Records } from './ports.js';
 import { DatabaseReader } from './reader.js';
-import { bytesOf, latin1, MemoryPages, type NaiveBucket, readNaively, writeNaively } from './testing/index.js';
+import { MemoryPages, type NaiveBucket, readNaively, writeNaively } from './testing/index.js';
+import { bytesOf, latin1 } from './testing/naive-model.js';
 import { DatabaseWriter } from './writer.js';
 
 const numbered = (count: number, valueBytes: number): Map<string, string> =>

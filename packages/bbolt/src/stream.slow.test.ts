@@ -3,7 +3,8 @@ import { describe, expect, it } from 'vitest';
 import type { Records } from './ports.js';
 import { DatabaseReader } from './reader.js';
 import { type Bucket, streamDatabase } from './stream.js';
-import { bytesOf, MemoryPages } from './testing/index.js';
+import { MemoryPages } from './testing/index.js';
+import { bytesOf } from './testing/naive-model.js';
 import { DatabaseWriter, type WriterOptions } from './writer.js';
 
 const record = (i: number, bytes: number): Records[number] => [

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { bytesOf, latin1 } from './testing/index.js';
+import { bytesOf, latin1 } from './testing/naive-model.js';
 import { TreePage } from './tree-page.js';
 
 const PAGE_BYTES = 256;

@@ -3,7 +3,8 @@ import { describe, expect, it } from 'vitest';
 import type { BboltErrorCode } from './errors.js';
 import type { PageSink, Records } from './ports.js';
 import { DatabaseReader } from './reader.js';
-import { bytesOf, latin1, linesOf, MemoryPages, readNaively } from './testing/index.js';
+import { MemoryPages, readNaively } from './testing/index.js';
+import { bytesOf, latin1, linesOf } from './testing/naive-model.js';
 import { DatabaseWriter } from './writer.js';
 
 const record = (key: string, value = ''): Records[number] => [bytesOf(key), bytesOf(value)];

@@ -4,7 +4,8 @@ import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
 import { DatabaseReader } from '../src/index.js';
-import { linesOf, MemoryPages, type NaiveBucket, readNaively } from '../src/testing/index.js';
+import { MemoryPages, type NaiveBucket, readNaively } from '../src/testing/index.js';
+import { linesOf } from '../src/testing/naive-model.js';
 import { database, readAll, write } from './support.js';
 
 const fixture = (name: string): Buffer => gunzipSync(readFileSync(new URL(`./fixtures/${name}.gz`, import.meta.url)));

@@ -1,15 +1,9 @@
 import { SeededRandom } from '@kontiki/std';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { BboltError, DatabaseReader, DatabaseWriter } from '../src/index.js';
-import {
-  bytesOf,
-  linesOf,
-  MemoryPages,
-  metaPage,
-  type NaiveBucket,
-  readNaively,
-  writeNaively,
-} from '../src/testing/index.js';
+import { MemoryPages, type NaiveBucket, readNaively, writeNaively } from '../src/testing/index.js';
+import { bytesOf, linesOf } from '../src/testing/naive-model.js';
+import { metaPage } from '../src/testing/naive-writer.js';
 import { database, readAll, write } from './support.js';
 
 const flat = (entries: readonly (readonly [string, string])[]): NaiveBucket => ({

@@ -17,7 +17,7 @@ import {
   type Records,
   type WriterOptions,
 } from '../src/index.js';
-import { bytesOf, latin1 } from '../src/testing/index.js';
+import { bytesOf, latin1 } from '../src/testing/naive-model.js';
 
 const etcd = findEtcd();
 const isOld = etcd !== undefined && releaseOf(etcd) === '3.5';

@@ -1,7 +1,8 @@
 import { SeededRandom } from '@kontiki/std';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { linesOf, MemoryPages, type NaiveShape, readNaively, writeNaively } from '../src/testing/index.js';
+import { MemoryPages, type NaiveShape, readNaively, writeNaively } from '../src/testing/index.js';
+import { linesOf } from '../src/testing/naive-model.js';
 import { flatDatabase, nestedDatabase, readAll, write } from './support.js';
 
 const pageSize = fc.constantFrom(1024, 1024, 2048, 4096, 65_536);

@@ -1,7 +1,8 @@
 import { equals, SeededRandom } from '@kontiki/std';
 import { expect, it } from 'vitest';
 import { DatabaseReader, DatabaseWriter, type PageSource } from '../src/index.js';
-import { bytesOf, MemoryPages, type NaiveBucket, writeNaively } from '../src/testing/index.js';
+import { MemoryPages, type NaiveBucket, writeNaively } from '../src/testing/index.js';
+import { bytesOf } from '../src/testing/naive-model.js';
 import { database, write } from './support.js';
 
 const bucketOf = (count: number, buckets: [string, NaiveBucket][] = []): NaiveBucket => ({

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { DatabaseReader, DatabaseWriter, type PageSource, type Records, type WriterOptions } from '../src/index.js';
-import { bytesOf, latin1, linesOf, MemoryPages, type NaiveBucket } from '../src/testing/index.js';
+import { MemoryPages, type NaiveBucket } from '../src/testing/index.js';
+import { bytesOf, latin1, linesOf } from '../src/testing/naive-model.js';
 
 /** Latin1 strings, mostly short, sometimes longer than a page. */
 function text(least: number, most = 4000): fc.Arbitrary<string> {

@@ -58,10 +58,10 @@ export { endRejoin, findSetAside, recordRejoin, resumeRejoin } from './layout/re
 export { REPAIR_OR_REBUILD } from './layout/remedies.js';
 export { entriesThatDiscardLeaseTimes } from './log/discard-lease-times.js';
 export { checkForceable, forceNewCluster, type LoggedMembers, readLoggedMembers } from './log/force-new-cluster.js';
-export { type BootstrapOptions, type Bootstrapped, bootstrap, type InitialClusterState } from './log/open-log.js';
+export { type BootstrapOptions, type Bootstrapped, bootstrap } from './log/open-log.js';
 export { hasBeenLed, openOrigin, restoredIndexOf } from './log/origin.js';
-export { RaftLog, RaftLogError, type RecoveredRaftLog, recoverRaftLog } from './log/raft-log.js';
-export { checkRecord, type Metadata, metadataOfSegment, type SnapshotMark } from './log/raft-records.js';
+export { RaftLog, type RecoveredRaftLog } from './log/raft-log.js';
+export { checkRecord, type Metadata, metadataOfSegment } from './log/raft-records.js';
 export { decodeRequest, encodeRequest, headerOf } from './log/request.js';
 export type { Progress } from './progress.js';
 export { type Sha256, sha1, sha256 } from './snapshot/sha256.js';

@@ -1,6 +1,7 @@
 import { deepStrictEqual } from 'node:assert';
 import { Deferred, type FileSystem } from '@kontiki/std';
-import { flipBit, ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
+import { flipBit } from '@kontiki/std/internal';
+import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { openFileBackend } from './adapters/file-backend.js';

@@ -16,26 +16,15 @@ export type {
   VersionCursor,
   VersionLog,
 } from './backend/backend.js';
-export {
-  type CompactionMarks,
-  META_TABLE,
-  markFinished,
-  markScheduled,
-  readMarks,
-} from './backend/layout.js';
-export { HISTORY_TABLE, historyRuns, putRow, type RowCursor, rowsOf, tablesOf } from './backend/rows.js';
+export { putRow, rowsOf, tablesOf } from './backend/rows.js';
 export type { CachedReads } from './cached-reads.js';
-export { decodeKeyValue, encodeKeyValue, withoutValue } from './codec.js';
-// for implementations of a backend, and programs that read or write stored data
-// the store
 export type { EncodedReads } from './encoded-reads.js';
 export { MvccError, type MvccErrorCode } from './errors.js';
 export type { HistoryHash } from './hash.js';
 export type { MvccMetrics } from './metrics.js';
 export type { MvccOptions, ReplaceOptions } from './options.js';
 export type { PlannedReads, PlanReader } from './planned-reads.js';
-export { all, between, contains, folderOf, from, fromEtcd, isEmpty, prefix, single } from './range.js';
-export { decodeRevision, encodeRevision, isTombstone } from './revision.js';
+export { all, between, from, fromEtcd, prefix, single } from './range.js';
 export type { Scans } from './scans.js';
 export { MvccStore } from './store.js';
 export type { Compare } from './txn/compare.js';
@@ -43,19 +32,18 @@ export type { MeasuredRange, MeasureOptions } from './txn/measure-range.js';
 export type { Selection } from './txn/plan.js';
 export type { RangeItem } from './txn/range-cursor.js';
 export type { Cursor, Steps } from './txn/steps.js';
-export {
-  type DeleteOp,
-  isReadOnly,
-  type Op,
-  type OpOutcome,
-  type OpResult,
-  type PlannedTxnResult,
-  type PutOp,
-  type RangeOp,
-  type Txn,
-  type TxnCheck,
-  type TxnOp,
-  type TxnResult,
+export type {
+  DeleteOp,
+  Op,
+  OpOutcome,
+  OpResult,
+  PlannedTxnResult,
+  PutOp,
+  RangeOp,
+  Txn,
+  TxnCheck,
+  TxnOp,
+  TxnResult,
 } from './txn/txn.js';
 export type { Change } from './txn/write.js';
 export type {
@@ -74,7 +62,6 @@ export type {
   RangePartOptions,
   RangeRead,
   RangeResult,
-  Revision,
   SortOrder,
   SortTarget,
   VisitKey,

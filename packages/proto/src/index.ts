@@ -36,34 +36,15 @@ export * as snap from './gen/snap.js';
 export * as wal from './gen/wal.js';
 
 export type { DeepPartial, MessageFns } from './message.js';
-export { type EntryContent, entrySize, writeEntry } from './preencoded/entry.js';
-export {
-  bytesFieldBytes,
-  idFieldBytes,
-  numberFieldBytes,
-  putBytesField,
-  putFieldHead,
-  putIdField,
-  putNumberField,
-} from './preencoded/fields.js';
-export { KeepAliveResponseFields } from './preencoded/keep-alive-response.js';
-export {
-  type EncodedOperation,
-  encodeOperationWithHeader,
-  maxEntryBytes,
-  type Proposer,
-  writeOperation,
-} from './preencoded/operation.js';
+export { bytesFieldBytes, numberFieldBytes, putBytesField, putFieldHead, putNumberField } from './preencoded/fields.js';
 export {
   PreencodedGetResponse,
   PreencodedRangeResponse,
   type RangeResponseChunks,
   type StoredRange,
 } from './preencoded/range-response.js';
-export { SucceededPutFields } from './preencoded/txn-response.js';
 export {
   type EncodedWatchResponse,
-  encodeEvent,
   encodeEventField,
   encodeWatchResponse,
   eventFieldBytes,
@@ -74,7 +55,6 @@ export type { AnyMethodDefinition, MethodDefinition, RequestOf, ResponseOf, Serv
 export { ConditionalPutView } from './views/conditional-put-view.js';
 export { EntryView } from './views/entry-view.js';
 export { GetRequestView } from './views/get-request-view.js';
-export { OperationView } from './views/operation-view.js';
 export { PutRequestView } from './views/put-request-view.js';
 export { BinaryReader } from './wire/reader.js';
 export { BinaryWriter } from './wire/writer.js';

@@ -1,4 +1,5 @@
-import { Backoff, WrongPasswords } from '@kontiki/auth';
+import { WrongPasswords } from '@kontiki/auth';
+import { Backoff } from '@kontiki/auth/internal';
 import { RpcError } from '@kontiki/daemon/grpc';
 import { GrpcCallError } from '@kontiki/grpc/client';
 import { errors, type rpc } from '@kontiki/proto';

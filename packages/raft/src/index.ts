@@ -9,7 +9,6 @@ export type { ProposalRejection } from './core/leader.js';
 export type { StateOptions as RawNodeOptions } from './core/state.js';
 export { RaftDriver } from './driver/driver.js';
 export type { RaftDriverOptions } from './driver/options.js';
-export { OverflowFiles, type OverflowFilesOptions } from './driver/overflow-files.js';
 export type {
   Applied,
   AsyncStateMachine,
@@ -23,21 +22,11 @@ export type {
   StateMachine,
   Transport,
 } from './driver/ports.js';
-export { eventLoop } from './driver/scheduler.js';
 export { RaftError, type RaftErrorCode } from './errors.js';
 export type { LogReader } from './log/log-reader.js';
-export { MemoryLog } from './log/memory-log.js';
-export {
-  type ChangeStep,
-  type MembershipChange,
-  type MultiChange,
-  type SingleChange,
-  stepsOf,
-} from './membership/change.js';
-export { decodeChange, encodeChange } from './membership/codec.js';
+export type { ChangeStep, MembershipChange, MultiChange, SingleChange } from './membership/change.js';
 export {
   type ChangeRisk,
-  quorum,
   riskOfAdding,
   riskOfPromoting,
   riskOfRemoving,
@@ -65,18 +54,16 @@ export type { RaftOptions } from './options.js';
 export { type ProposeResult, RawNode } from './raw-node.js';
 export type { Persist, ReadState, Ready } from './ready.js';
 export type { FollowerStatus, RaftStatus } from './status.js';
-export {
-  type ConfState,
-  type Entry,
-  type EntryKind,
-  entryBytes,
-  type HardState,
-  type LogIndex,
-  NO_NODE,
-  type NodeId,
-  type Role,
-  type Snapshot,
-  type SnapshotMeta,
-  type SoftState,
-  type Term,
+export type {
+  ConfState,
+  Entry,
+  EntryKind,
+  HardState,
+  LogIndex,
+  NodeId,
+  Role,
+  Snapshot,
+  SnapshotMeta,
+  SoftState,
+  Term,
 } from './types.js';

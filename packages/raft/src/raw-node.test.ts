@@ -1,7 +1,8 @@
 import { SeededRandom } from '@kontiki/std';
 import { describe, expect, it } from 'vitest';
 import type { HardState } from './index.js';
-import { MemoryLog, RawNode } from './index.js';
+import { RawNode } from './index.js';
+import { MemoryLog } from './log/memory-log.js';
 
 const confState = { voters: [1n, 2n, 3n], learners: [] };
 const entry = (index: number, term: number) => ({ index, term, kind: 'normal', data: Uint8Array.of(index) }) as const;

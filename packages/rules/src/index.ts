@@ -7,25 +7,16 @@
 
 export { type AccessRule, checkRule, ruleOf } from './access-rules.js';
 export { applyRequest } from './apply-request.js';
-export { checkDelete, checkPut, checkRange, checkRangeStream, checkTxn } from './checks.js';
+export { checkPut, checkRange, checkTxn } from './checks.js';
 export { EncodedParts } from './encoded-parts.js';
 export { clusterHeader, HeaderField, type HeaderSource, header } from './header.js';
 export { applyWrite, type WriteReply } from './kv.js';
-export { fromProtoPermission, toProtoPermission } from './permission-conversion.js';
-export {
-  type Caller,
-  CallerPermissions,
-  checkKeepAlivePermission,
-  checkRangePermission,
-  checkRequestPermission,
-  type PermissionState,
-} from './permissions.js';
+export { type Caller, CallerPermissions, checkRequestPermission, type PermissionState } from './permissions.js';
 export { type Condition, RequestError, statusOf } from './request-error.js';
 export { type KvOutcome, type KvResponseOptions, measureResponse } from './response/kv-response.js';
 export { PlannedMessage, type WholeMessage } from './response/planned-message.js';
-export type { CompactionReply, LeaseStore, Reply, Request, State, TokenStore } from './state.js';
-export { fromProtoTxn, fromRangeResult, revisionHeader, toProtoTxnResponse, toRangeOptions } from './txn-conversion.js';
-export { measuredRange } from './usage.js';
+export type { LeaseStore, Reply, Request, State, TokenStore } from './state.js';
+export { fromProtoTxn, toProtoTxnResponse, toRangeOptions } from './txn-conversion.js';
 export {
   checkConditionalPutViewPermission,
   checkGetViewPermission,

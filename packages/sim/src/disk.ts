@@ -3,12 +3,6 @@ import { type MemoryFile, MemoryTree, systemError } from '@kontiki/std/testing';
 import type { ProcessLifetime } from './process-lifetime.js';
 import { duration, type Range } from './random.js';
 
-/**
- * Effect of a power cut on the unsynced writes of a file: all lost, all kept, only a prefix kept (the last write
- * partly), or each sector in the state of a different moment.
- */
-export type PowerCutMode = 'lost' | 'kept' | 'prefix' | 'sectors';
-
 /** The calls of a file system and of its files. */
 export type DiskOperation =
   | 'open'

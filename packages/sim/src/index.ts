@@ -22,13 +22,13 @@ export {
   type WatchViolation,
 } from './check/watch.js';
 export { SimClock } from './clock.js';
-export { type DiskOperation, type PowerCutMode, SimDisk } from './disk.js';
+export { type DiskOperation, SimDisk } from './disk.js';
 export { FaultInjector, type FaultKind, type FaultOptions, type FaultTarget } from './fault-injector.js';
 export { History, type OpenCall, type Operation } from './history.js';
 export { Machine, type SimProcess } from './machine.js';
-export { GOOD_LINK, type LinkQuality, type SendOptions, SimNetwork } from './network.js';
+export { type LinkQuality, type SendOptions, SimNetwork } from './network.js';
 export { ProcessLifetime } from './process-lifetime.js';
-export { between, chance, duration, pick, type Range, shuffle } from './random.js';
+export type { Range } from './random.js';
 export { Simulation, type SimulationOptions } from './simulation.js';
 export { Timeline } from './timeline.js';
 export { type Detail, Trace } from './trace.js';

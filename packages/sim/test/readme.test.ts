@@ -6,7 +6,7 @@ const readme = readFileSync(new URL('../README.md', import.meta.url), 'utf8');
 
 it('names every export', () => {
   const values = Object.keys(sim).filter((name) => /^[A-Z]/.test(name));
-  for (const name of values.filter((each) => !['GOOD_LINK', 'Timeline'].includes(each))) {
+  for (const name of values.filter((each) => each !== 'Timeline')) {
     expect(readme).toContain(`\`${name}\``);
   }
 });

@@ -4,3 +4,4 @@
  * @packageDocumentation
  */
 export { decodeFile, EncodingError, encodingOf } from './decode-file.js';
+export { cutOff, failNth, flipBit, scramble, zero } from './testing/corrupt.js';

@@ -6,17 +6,13 @@
  */
 
 export { checkOneHistory } from './check-one-history.js';
-export { syncPath } from './directory.js';
 export { WalError, type WalErrorCode, type WalErrorOptions } from './errors.js';
 export type { NewRecord, WalRecord, WalRecordWriter } from './frame.js';
-// For authors of tools that read or write the files themselves.
-export { CRC_TYPE } from './frame.js';
 export type { CreateOptions, OpenOptions, WalOptions } from './options.js';
 export { mayBeCutShort, readWal } from './read-wal.js';
 export type { LogCount } from './reader.js';
 export type { Repair } from './repair.js';
 export type { Segment } from './segment-name.js';
-export { parseSegment } from './segment-name.js';
 export { verifyWal, type WalProblem } from './verify-wal.js';
 export { type OpenedWal, Wal } from './wal.js';
 export type { AppendOptions } from './writer.js';

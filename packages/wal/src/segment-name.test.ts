@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { makeSegment, parseSegment, segmentOf } from './segment-name.js';
+import { makeSegment, parseSegmentWith, segmentOf } from './segment-name.js';
 
 describe('a segment name', () => {
   it('is sequence and position, each in 16 hexadecimal digits', () => {
     expect(makeSegment(10, 0xabcdef).name).toBe('000000000000000a-0000000000abcdef.wal');
-    expect(parseSegment('000000000000000a-0000000000abcdef.wal')).toEqual(makeSegment(10, 0xabcdef));
+    expect(parseSegmentWith('.wal', '000000000000000a-0000000000abcdef.wal')).toEqual(makeSegment(10, 0xabcdef));
   });
 
   it.each([
@@ -15,7 +15,7 @@ describe('a segment name', () => {
     '0-0.wal',
     'ffffffffffffffff-0000000000000000.wal',
   ])('is not %s', (name) => {
-    expect(parseSegment(name)).toBeUndefined();
+    expect(parseSegmentWith('.wal', name)).toBeUndefined();
   });
 });
 

@@ -18,11 +18,6 @@ export function makeSegment(sequence: number, position: number, suffix: string =
 
 const NAME = /^([0-9a-f]{16})-([0-9a-f]{16})(.*)$/;
 
-/** @returns undefined if it is not the name of a segment */
-export function parseSegment(name: string): Segment | undefined {
-  return parseSegmentWith(SUFFIX, name);
-}
-
 /** @returns undefined if it is not the name of a segment with this suffix */
 export function parseSegmentWith(suffix: string, name: string): Segment | undefined {
   const match = NAME.exec(name);

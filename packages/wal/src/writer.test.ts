@@ -1,5 +1,6 @@
 import { Deferred, type File, noopLogger, SeededRandom } from '@kontiki/std';
-import { failNth, MemoryFileSystem, type Operation } from '@kontiki/std/testing';
+import { failNth } from '@kontiki/std/internal';
+import { MemoryFileSystem, type Operation } from '@kontiki/std/testing';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { decodeSegment } from '../test/naive-decoder.js';
 import { DIRECTORY, options, readAll, record, withDurableWrites } from '../test/support.js';

@@ -2,7 +2,8 @@
 
 import { readFileSync } from 'node:fs';
 import { assert, uint64Of, VarintReader } from '@kontiki/std';
-import { MemoryFileSystem, zero } from '@kontiki/std/testing';
+import { zero } from '@kontiki/std/internal';
+import { MemoryFileSystem } from '@kontiki/std/testing';
 import { describe, expect, it } from 'vitest';
 import { Wal, type WalRecord } from '../src/index.js';
 import { decodeSegment } from './naive-decoder.js';

@@ -4,7 +4,8 @@
  * nothing that was not appended.
  */
 import { noopLogger, SeededRandom } from '@kontiki/std';
-import { failNth, MemoryFileSystem, type Operation, type PowerCutMode } from '@kontiki/std/testing';
+import { failNth } from '@kontiki/std/internal';
+import { MemoryFileSystem, type Operation, type PowerCutMode } from '@kontiki/std/testing';
 import { describe, expect, it } from 'vitest';
 import { Wal } from '../src/index.js';
 import { collect, options, record, text } from './support.js';

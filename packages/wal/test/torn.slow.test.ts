@@ -5,7 +5,8 @@
  */
 
 import { SeededRandom } from '@kontiki/std';
-import { cutOff, flipBit, MemoryFileSystem, scramble, zero } from '@kontiki/std/testing';
+import { cutOff, flipBit, scramble, zero } from '@kontiki/std/internal';
+import { MemoryFileSystem } from '@kontiki/std/testing';
 import { describe, expect, it } from 'vitest';
 import { Wal, WalError } from '../src/index.js';
 import { decodeSegment } from './naive-decoder.js';

@@ -11,6 +11,7 @@ import { ioBoundaries } from '../src/rules/io-boundaries.js';
 import { layers } from '../src/rules/layers.js';
 import { machinePaths } from '../src/rules/machine-paths.js';
 import { nameLookups } from '../src/rules/name-lookups.js';
+import { publicNames } from '../src/rules/public-names.js';
 import { relativeImports } from '../src/rules/relative-imports.js';
 
 describe('the repository', () => {
@@ -28,6 +29,7 @@ describe('the repository', () => {
     'folders do not import each other in cycles': folderCycles,
     'the server and kontikictl import only from lower layers': layers,
     'packages are imported by their entry points only': entryPoints,
+    'packages export what their pages show': publicNames,
     'no relative import leaves its package': relativeImports,
     'only drivers and adapters perform I/O': ioBoundaries,
     'programs do not load fetch': costlyImports,

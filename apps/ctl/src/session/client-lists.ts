@@ -1,6 +1,7 @@
 import { type ClientsPage, type ClientsReport, listClients } from '@kontiki/diagnosis';
 import { kontiki, rpc } from '@kontiki/proto';
-import { messagesOf, toJson } from '@kontiki/proto/json';
+import { messagesOf } from '@kontiki/proto/internal';
+import { toJson } from '@kontiki/proto/json';
 import { Exit, ExitCode } from '../process/exit.js';
 import { Log } from '../process/log.js';
 import { CallError, toCallError } from './call-error.js';

@@ -1,6 +1,6 @@
 import { AuthState } from '@kontiki/auth';
 import { LeaseTable } from '@kontiki/lease';
-import { checkKeepAlivePermission } from '@kontiki/rules';
+import { checkKeepAlivePermission } from '@kontiki/rules/internal';
 import { expect, it } from 'vitest';
 import { type AuthorizerDependencies, CallAuthorization } from './authorization.js';
 

@@ -11,8 +11,10 @@
  * Locks, elections, the JSON gateway, the console and embedded members all write through the KV service, and so through here.
  */
 import { NOSPACE } from '@kontiki/cluster';
-import { type EncodedOperation, type PutRequestView, rpc } from '@kontiki/proto';
-import { checkDelete, checkPut, checkTxn } from '@kontiki/rules';
+import { type PutRequestView, rpc } from '@kontiki/proto';
+import type { EncodedOperation } from '@kontiki/proto/internal';
+import { checkPut, checkTxn } from '@kontiki/rules';
+import { checkDelete } from '@kontiki/rules/internal';
 import { concat, toLatin1 } from '@kontiki/std';
 import { putsOf } from '../apply/puts-of.js';
 import { costOfKey, costOfLease, costOfPut, costOfTxn } from '../apply/quota.js';

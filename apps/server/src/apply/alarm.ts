@@ -1,5 +1,5 @@
 import { rpc } from '@kontiki/proto';
-import { revisionHeader } from '@kontiki/rules';
+import { revisionHeader } from '@kontiki/rules/internal';
 import type { State } from './state.js';
 
 const { GET, ACTIVATE, DEACTIVATE } = rpc.AlarmRequest_AlarmAction;

@@ -1,7 +1,8 @@
 import { decodeMemberChange, type Member, type Membership, NO_DOWNGRADE } from '@kontiki/cluster';
 import type { membership } from '@kontiki/proto';
 import type { MembershipChange } from '@kontiki/raft';
-import { type Reply, revisionHeader } from '@kontiki/rules';
+import type { Reply } from '@kontiki/rules';
+import { revisionHeader } from '@kontiki/rules/internal';
 import { type Condition, ServerError } from '../errors.js';
 import type { State } from './state.js';
 

@@ -8,7 +8,8 @@
  */
 import { encodeRequest, headerOf } from '@kontiki/datadir';
 import type { internal, rpc } from '@kontiki/proto';
-import { type Request, revisionHeader } from '@kontiki/rules';
+import type { Request } from '@kontiki/rules';
+import { revisionHeader } from '@kontiki/rules/internal';
 import { EMPTY } from '@kontiki/std';
 import type { State } from './state.js';
 

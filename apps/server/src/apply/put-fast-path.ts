@@ -1,5 +1,6 @@
 import { AuthError } from '@kontiki/auth';
-import { ConditionalPutView, OperationView, PutRequestView, SucceededPutFields } from '@kontiki/proto';
+import { ConditionalPutView, PutRequestView } from '@kontiki/proto';
+import { OperationView, SucceededPutFields } from '@kontiki/proto/internal';
 import { checkConditionalPutViewPermission, checkPutViewPermission } from '@kontiki/rules';
 import { toLatin1 } from '@kontiki/std';
 import { proposerOf } from './apply-checks.js';

@@ -4,15 +4,8 @@ import { decodeRequest, storesV2Data } from '@kontiki/datadir';
 import { LeaseError } from '@kontiki/lease';
 import { MvccError } from '@kontiki/mvcc';
 import type { Applied, AsyncStateMachine, ConfState, Entry, MembershipChange, Snapshot } from '@kontiki/raft';
-import {
-  applyRequest,
-  applyWrite,
-  type Reply,
-  type Request,
-  RequestError,
-  revisionHeader,
-  type WriteReply,
-} from '@kontiki/rules';
+import { applyRequest, applyWrite, type Reply, type Request, RequestError, type WriteReply } from '@kontiki/rules';
+import { revisionHeader } from '@kontiki/rules/internal';
 import { AppliedOverQuotaError, ServerError } from '../errors.js';
 import { applyAlarm } from './alarm.js';
 import { AppliedPosition } from './applied-position.js';

@@ -1,8 +1,11 @@
 import type { Identity } from '@kontiki/auth';
 import type { Downgrade, Membership } from '@kontiki/cluster';
-import { type EncodedOperation, type internal, type membership, rpc } from '@kontiki/proto';
-import { NO_NODE, type RaftDriver, type RaftStatus } from '@kontiki/raft';
-import type { CompactionReply, Reply, Request } from '@kontiki/rules';
+import { type internal, type membership, rpc } from '@kontiki/proto';
+import type { EncodedOperation } from '@kontiki/proto/internal';
+import type { RaftDriver, RaftStatus } from '@kontiki/raft';
+import { NO_NODE } from '@kontiki/raft/internal';
+import type { Reply, Request } from '@kontiki/rules';
+import type { CompactionReply } from '@kontiki/rules/internal';
 import type { Clock } from '@kontiki/std';
 import type { Outcome } from '../apply/state-machine.js';
 import type { Waiter } from '../apply/waiter.js';

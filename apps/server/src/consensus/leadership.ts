@@ -1,4 +1,5 @@
-import { NO_NODE, type NodeId, type SoftState, type Term } from '@kontiki/raft';
+import type { NodeId, SoftState, Term } from '@kontiki/raft';
+import { NO_NODE } from '@kontiki/raft/internal';
 
 export interface LeaderChange {
   readonly isLeader: boolean;

@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { OperationView } from '@kontiki/proto';
+import { OperationView } from '@kontiki/proto/internal';
 import { type ProposalBatch, RaftError } from '@kontiki/raft';
 import { describe, expect, it } from 'vitest';
 import { NO_FIELDS, type Waiter } from '../apply/waiter.js';

@@ -1,5 +1,5 @@
 import type { Identity } from '@kontiki/auth';
-import { type EncodedOperation, maxEntryBytes, writeOperation } from '@kontiki/proto';
+import { type EncodedOperation, maxEntryBytes, writeOperation } from '@kontiki/proto/internal';
 import type { ProposalBatch, RaftError } from '@kontiki/raft';
 import type { Waiter } from '../apply/waiter.js';
 import { ServerError } from '../errors.js';

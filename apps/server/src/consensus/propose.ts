@@ -1,7 +1,7 @@
 import type { Identity } from '@kontiki/auth';
 import { encodeMemberChange, type MemberChange } from '@kontiki/cluster';
 import { encodeRequest, headerOf } from '@kontiki/datadir';
-import type { EncodedOperation } from '@kontiki/proto';
+import type { EncodedOperation } from '@kontiki/proto/internal';
 import { type MembershipChange, type RaftDriver, RaftError, type RaftErrorCode } from '@kontiki/raft';
 import type { Reply, Request } from '@kontiki/rules';
 import { type Clock, pause } from '@kontiki/std';

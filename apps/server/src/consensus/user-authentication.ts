@@ -1,5 +1,6 @@
 import { Authenticator, type AuthState, type Identity, type Passwords } from '@kontiki/auth';
-import { type JwtTokens, PASSWORD_BYTES_MAX, SimpleTokens } from '@kontiki/auth/node';
+import { PASSWORD_BYTES_MAX } from '@kontiki/auth/internal';
+import { type JwtTokens, SimpleTokens } from '@kontiki/auth/node';
 import type { rpc } from '@kontiki/proto';
 import { RaftError } from '@kontiki/raft';
 import type { Reply, Request } from '@kontiki/rules';

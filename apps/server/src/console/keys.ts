@@ -1,7 +1,8 @@
 import { RpcError } from '@kontiki/daemon/grpc';
 import { type HttpHandler, type HttpRequest, onlyGet } from '@kontiki/daemon/http';
 import type { Method } from '@kontiki/grpc';
-import { prefix as below, folderOf, fromEtcd, type Key, type MvccStore, type VisitKey } from '@kontiki/mvcc';
+import { prefix as below, fromEtcd, type Key, type MvccStore, type VisitKey } from '@kontiki/mvcc';
+import { folderOf } from '@kontiki/mvcc/internal';
 import { errors, rpc } from '@kontiki/proto';
 import { type Clock, fromLatin1, Semaphore, toLatin1 } from '@kontiki/std';
 import { metadataOf } from '../gateway/metadata.js';

@@ -10,7 +10,8 @@ import {
 } from '@kontiki/daemon/http';
 import type { Method, Status } from '@kontiki/grpc';
 import { errors, rpc } from '@kontiki/proto';
-import { messagesOf, methodsByHttpPath, toJson } from '@kontiki/proto/json';
+import { messagesOf, methodsByHttpPath } from '@kontiki/proto/internal';
+import { toJson } from '@kontiki/proto/json';
 import { type Clock, Deferred } from '@kontiki/std';
 import { LargeResponse } from '../reads/large-response.js';
 import {

@@ -1,4 +1,5 @@
-import { fromJson, jsonValues } from '@kontiki/proto/json';
+import { jsonValues } from '@kontiki/proto/internal';
+import { fromJson } from '@kontiki/proto/json';
 
 /**
  * Encodes the JSON messages of a request body.

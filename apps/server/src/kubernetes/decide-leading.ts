@@ -1,4 +1,4 @@
-import { quorum } from '@kontiki/raft';
+import { quorum } from '@kontiki/raft/internal';
 import {
   type ClusterRecord,
   isWaiting,

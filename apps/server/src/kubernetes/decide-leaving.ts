@@ -1,4 +1,4 @@
-import { quorum } from '@kontiki/raft';
+import { quorum } from '@kontiki/raft/internal';
 import { type PodReports, type Release, type Scale, type Seat, sizeOf } from './facts.js';
 
 /** What a member knows without the API server. */

@@ -1,4 +1,4 @@
-import { OverflowFiles } from '@kontiki/raft';
+import { OverflowFiles } from '@kontiki/raft/internal';
 import { DISK_RESUME_BYTES } from '../maintenance/space-monitor.js';
 import { SUFFIX, SYNC_BYTES } from '../storage/snapshots.js';
 import type { MemberStorage } from './open-storage.js';

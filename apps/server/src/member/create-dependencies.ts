@@ -1,6 +1,6 @@
 import type { ServerLogger } from '@kontiki/daemon/log';
 import { dataDirPaths, sha1, sha256 } from '@kontiki/datadir';
-import { findFileBackend } from '@kontiki/mvcc/files';
+import { findFileBackend } from '@kontiki/mvcc/internal';
 import type { Scheduler } from '@kontiki/raft';
 import type { ServerOptions } from '../config/options.js';
 import { sharesOf } from '../memory/shares.js';

@@ -7,7 +7,7 @@
  */
 
 import { AuthError } from '@kontiki/auth';
-import { PASSWORD_BYTES_MAX } from '@kontiki/auth/node';
+import { PASSWORD_BYTES_MAX } from '@kontiki/auth/internal';
 import { readPasswordFile } from '@kontiki/daemon/flags';
 import { withReason } from '@kontiki/daemon/log';
 import type { Request } from '@kontiki/rules';

@@ -7,7 +7,7 @@ import {
   type RecoveredRaftLog,
   removeDatabaseDir,
 } from '@kontiki/datadir';
-import { findFileBackend } from '@kontiki/mvcc/files';
+import { findFileBackend } from '@kontiki/mvcc/internal';
 import { noopLogger, toLatin1 } from '@kontiki/std';
 import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
 import { expect, it } from 'vitest';

@@ -2,7 +2,7 @@ import { isStarted, type Member } from '@kontiki/cluster';
 import * as raft from '@kontiki/raft';
 import type { Condition } from '../errors.js';
 
-export { quorum } from '@kontiki/raft';
+export { quorum } from '@kontiki/raft/internal';
 
 /** Minimum time without an interruption after which a connection counts as healthy. */
 export const HEALTHY_MS = 5000;

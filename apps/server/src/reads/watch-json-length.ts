@@ -1,4 +1,5 @@
-import { decodeKeyValue, type EventItem } from '@kontiki/mvcc';
+import type { EventItem } from '@kontiki/mvcc';
+import { decodeKeyValue } from '@kontiki/mvcc/internal';
 import { toJson } from '@kontiki/proto/json';
 import { concat } from '@kontiki/std';
 import { MAX_MEASURED_BYTES } from './large-response.js';

@@ -1,5 +1,6 @@
 import { snapshotBuckets } from '@kontiki/datadir';
-import { decodeRevision, HISTORY_TABLE, MvccStore, rowsOf, single } from '@kontiki/mvcc';
+import { MvccStore, rowsOf, single } from '@kontiki/mvcc';
+import { decodeRevision, HISTORY_TABLE } from '@kontiki/mvcc/internal';
 import { openMemoryBackend } from '@kontiki/mvcc/testing';
 import { noopGauge, noopHistogram, toLatin1 } from '@kontiki/std';
 import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';

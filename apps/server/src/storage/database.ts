@@ -1,5 +1,6 @@
 import { compactedHistory, snapshotRows, snapshotTables } from '@kontiki/datadir';
-import { type Backend, HISTORY_TABLE } from '@kontiki/mvcc';
+import type { Backend } from '@kontiki/mvcc';
+import { HISTORY_TABLE } from '@kontiki/mvcc/internal';
 import { type Clock, crc32c, type Gauge, type Histogram, toLatin1 } from '@kontiki/std';
 import { timed } from './timed.js';
 

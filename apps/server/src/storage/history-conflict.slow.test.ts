@@ -1,4 +1,5 @@
-import { HISTORY_TABLE, MvccStore, markScheduled, rowsOf, single } from '@kontiki/mvcc';
+import { MvccStore, rowsOf, single } from '@kontiki/mvcc';
+import { HISTORY_TABLE, markScheduled } from '@kontiki/mvcc/internal';
 import { openMemoryBackend } from '@kontiki/mvcc/testing';
 import { systemClock } from '@kontiki/std/node';
 import fc from 'fast-check';

@@ -2,7 +2,8 @@
  * Compares a member's data with a later state of its cluster. Only a difference that no writes and compactions could
  * have caused is a conflict. A key that is missing after a compaction is none, because it may have been deleted.
  */
-import { type Backend, decodeKeyValue, type MvccStore, readMarks, type VersionCursor } from '@kontiki/mvcc';
+import type { Backend, MvccStore, VersionCursor } from '@kontiki/mvcc';
+import { decodeKeyValue, readMarks } from '@kontiki/mvcc/internal';
 import { equals, toLatin1 } from '@kontiki/std';
 
 /** Histories that have diverged differ at their ends, so the member's older values are not read from the disk. */

@@ -1,5 +1,6 @@
 import { databasesUpTo, sha256 } from '@kontiki/datadir';
-import { COPY_FORMAT, type CopiedPart, openFileBackend, type ReadView, streamCopy } from '@kontiki/mvcc/files';
+import { type CopiedPart, openFileBackend, type ReadView, streamCopy } from '@kontiki/mvcc/files';
+import { COPY_FORMAT } from '@kontiki/mvcc/internal';
 import { Deferred, noopLogger } from '@kontiki/std';
 import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
 import { beforeEach, expect, it } from 'vitest';

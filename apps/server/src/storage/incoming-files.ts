@@ -1,5 +1,6 @@
 import { type Sha256, unfinishedOf } from '@kontiki/datadir';
-import { COPY_FORMAT, type CopiedPart, findCopiedParts, storeCopy } from '@kontiki/mvcc/files';
+import { type CopiedPart, findCopiedParts, storeCopy } from '@kontiki/mvcc/files';
+import { COPY_FORMAT } from '@kontiki/mvcc/internal';
 import type { FilesOffer } from '@kontiki/rafthttp';
 import type { Clock, FileSystem, Logger, Timer } from '@kontiki/std';
 

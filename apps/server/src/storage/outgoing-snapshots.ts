@@ -1,5 +1,6 @@
 import { encodeV2Store, MembersTable } from '@kontiki/datadir';
-import { COPY_FORMAT, type CopiedPart, estimateCopyBytes, type HeldReadView, type ReadView } from '@kontiki/mvcc/files';
+import type { CopiedPart, HeldReadView, ReadView } from '@kontiki/mvcc/files';
+import { COPY_FORMAT, estimateCopyBytes } from '@kontiki/mvcc/internal';
 import type { SnapshotMeta } from '@kontiki/raft';
 import type { OutgoingFiles } from '@kontiki/rafthttp';
 import type { Clock, FileSystem, Histogram, Logger } from '@kontiki/std';

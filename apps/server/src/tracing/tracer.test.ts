@@ -1,5 +1,7 @@
 import type { UnaryCall } from '@kontiki/grpc';
-import { encodeOperationWithHeader, maxEntryBytes, rpc, writeOperation } from '@kontiki/proto';
+import { BinaryWriter, rpc } from '@kontiki/proto';
+import { maxEntryBytes, writeOperation } from '@kontiki/proto/internal';
+import { InternalRaftRequestTag } from '@kontiki/proto/tags';
 import type { Entry } from '@kontiki/raft';
 import { SeededRandom } from '@kontiki/std';
 import { ManualClock } from '@kontiki/std/testing';
@@ -48,8 +50,15 @@ describe('the entry of a traced request', () => {
         const entry = new Uint8Array(maxEntryBytes(traced.length));
         const end = writeOperation(entry, 0, 'put', traced, 1, 2);
         expect(contextOf(entry.subarray(0, end))).toEqual(context);
-        expect(contextOf(encodeOperationWithHeader('put', traced, header))).toEqual(context);
-        expect(contextOf(encodeOperationWithHeader('put', request, header))).toBeUndefined();
+        const withHeader = (body: Uint8Array) =>
+          new BinaryWriter()
+            .tag(InternalRaftRequestTag.put)
+            .bytes(body)
+            .tag(InternalRaftRequestTag.header)
+            .bytes(header)
+            .finish();
+        expect(contextOf(withHeader(traced))).toEqual(context);
+        expect(contextOf(withHeader(request))).toBeUndefined();
         expect(rpc.PutRequest.decode(traced)).toEqual(rpc.PutRequest.decode(request));
       }),
     );

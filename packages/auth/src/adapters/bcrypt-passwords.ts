@@ -3,12 +3,10 @@ import { createRequire } from 'node:module';
 import { Worker } from 'node:worker_threads';
 import { checkOptionNames, Deferred, type OptionNames } from '@kontiki/std';
 import { AuthError, withReason } from '../errors.js';
-import type { Passwords } from '../passwords.js';
+import { PASSWORD_BYTES_MAX, type Passwords } from '../passwords.js';
 
 /** The limit of bcrypt. One more doubles the time. */
 const COST_MAX = 31;
-/** bcrypt ignores all further bytes. */
-export const PASSWORD_BYTES_MAX = 72;
 
 /** Runs in the worker, after the source of bcryptjs, whose exports are in `module`. */
 const WORKER = `

@@ -5,6 +5,6 @@
  */
 
 export { MemoryPages } from './memory-pages.js';
-export { bytesOf, latin1, linesOf, type NaiveBucket } from './naive-model.js';
+export type { NaiveBucket } from './naive-model.js';
 export { type NaivePage, readNaively } from './naive-reader.js';
-export { metaPage, type NaiveShape, writeNaively } from './naive-writer.js';
+export { type NaiveShape, writeNaively } from './naive-writer.js';

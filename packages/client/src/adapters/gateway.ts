@@ -1,5 +1,6 @@
 import { errors } from '@kontiki/proto';
-import { fromJson, httpPathOf, messagesOf, toJson } from '@kontiki/proto/json';
+import { messagesOf } from '@kontiki/proto/internal';
+import { fromJson, httpPathOf, toJson } from '@kontiki/proto/json';
 import type { Endpoint } from '../endpoints/endpoint.js';
 import type { CallOptions, MessageStream, Transport, TransportFailure } from '../transport.js';
 import { GatewayStream } from './gateway-stream.js';

@@ -1,5 +1,6 @@
 import { errors, rpc } from '@kontiki/proto';
-import { checkKeepAlivePermission, header, RequestError, ruleOf, WatchStreams } from '@kontiki/rules';
+import { header, RequestError, ruleOf, WatchStreams } from '@kontiki/rules';
+import { checkKeepAlivePermission } from '@kontiki/rules/internal';
 import { type Clock, noopCounter, SeededRandom } from '@kontiki/std';
 import { CallAuthorization } from './authorization.js';
 import type { Call } from './call.js';

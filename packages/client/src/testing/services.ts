@@ -1,5 +1,7 @@
 /** The supported unary methods. Others fail with Unimplemented. */
+
 import { Authenticator, type Passwords } from '@kontiki/auth';
+import { PASSWORD_BYTES_MAX } from '@kontiki/auth/internal';
 import { fromEtcd, single } from '@kontiki/mvcc';
 import {
   type AnyMethodDefinition,
@@ -12,13 +14,10 @@ import {
 import {
   type AccessRule,
   CallerPermissions,
-  checkDelete,
   checkPut,
   checkRange,
-  checkRangePermission,
   checkTxn,
   clusterHeader,
-  fromRangeResult,
   header,
   type Reply,
   type Request,
@@ -26,6 +25,7 @@ import {
   ruleOf,
   toRangeOptions,
 } from '@kontiki/rules';
+import { checkDelete, checkRangePermission, fromRangeResult } from '@kontiki/rules/internal';
 import { type Clock, fromLatin1 } from '@kontiki/std';
 import { MemoryFailure } from './failure.js';
 import type { Member, RequestContext } from './member.js';
@@ -71,8 +71,6 @@ const MIN_TTL_SECONDS = 2;
 const QUOTA_BYTES = 2 * 1024 ** 3;
 const VERSION = '3.7.4';
 const STORAGE_VERSION = '3.7.0';
-/** The maximum of bcrypt. */
-const PASSWORD_BYTES_MAX = 72;
 
 function kvHandlers(member: Member): Handlers<typeof rpc.KVDefinition> {
   return {

@@ -1,4 +1,5 @@
-import { AuthError, type Identity, TokenTable } from '@kontiki/auth';
+import { AuthError, type Identity } from '@kontiki/auth';
+import { TokenTable } from '@kontiki/auth/internal';
 import type { TokenStore } from '@kontiki/rules';
 import type { Clock } from '@kontiki/std';
 

@@ -2,7 +2,8 @@
  * After a recovery, clients may have seen revisions that the recovered data lacks. Raising the revision keeps them from
  * being used again, and compacting it makes watchers read their keys anew.
  */
-import { type Backend, markScheduled } from '@kontiki/mvcc';
+import type { Backend } from '@kontiki/mvcc';
+import { markScheduled } from '@kontiki/mvcc/internal';
 import { assert, EMPTY } from '@kontiki/std';
 import type { RaftLog, RecoveredRaftLog } from '../log/raft-log.js';
 import { MetaTable } from '../tables/meta.js';

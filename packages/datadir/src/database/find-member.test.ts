@@ -1,4 +1,4 @@
-import { findFileBackend } from '@kontiki/mvcc/files';
+import { findFileBackend } from '@kontiki/mvcc/internal';
 import type { Entry } from '@kontiki/raft';
 import { noopLogger } from '@kontiki/std';
 import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';

@@ -1,6 +1,6 @@
 import { type Member, storageVersionOf } from '@kontiki/cluster';
 import type { Backend } from '@kontiki/mvcc';
-import { decodeChange, stepsOf } from '@kontiki/raft';
+import { decodeChange, stepsOf } from '@kontiki/raft/internal';
 import type { Clock, FileSystem, Logger } from '@kontiki/std';
 import { DataDirError, type DataDirPaths, isFile } from '../layout/data-dir.js';
 import { isDatabaseName } from '../layout/database-dirs.js';

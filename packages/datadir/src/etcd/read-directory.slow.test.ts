@@ -1,7 +1,8 @@
 import { DatabaseWriter, fileSink } from '@kontiki/bbolt';
 import { encodeMemberChange } from '@kontiki/cluster';
 import { etcdserver } from '@kontiki/proto';
-import { type Entry, encodeChange } from '@kontiki/raft';
+import type { Entry } from '@kontiki/raft';
+import { encodeChange } from '@kontiki/raft/internal';
 import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
 import { beforeEach, expect, it } from 'vitest';
 import { createRaftLog, type RecoveredRaftLog } from '../log/raft-log.js';

@@ -1,5 +1,6 @@
 import { checkClusterVersion, ETCD_VERSION, isReadableStorageVersion } from '@kontiki/cluster';
-import { type ConfState, decodeChange, stepsOf } from '@kontiki/raft';
+import type { ConfState } from '@kontiki/raft';
+import { decodeChange, stepsOf } from '@kontiki/raft/internal';
 import type { FileSystem } from '@kontiki/std';
 import { mayBeCutShort, WalError } from '@kontiki/wal';
 import { DataDirError } from '../layout/data-dir.js';

@@ -1,5 +1,6 @@
 import { encodeMemberChange, type Member, type MemberChange, Membership } from '@kontiki/cluster';
-import { type ConfState, type Entry, encodeChange } from '@kontiki/raft';
+import type { ConfState, Entry } from '@kontiki/raft';
+import { encodeChange } from '@kontiki/raft/internal';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { encodeRequest } from '../log/request.js';

@@ -10,7 +10,8 @@
  */
 import { decodeMemberChange, type Member, type MemberChange } from '@kontiki/cluster';
 import type { Backend } from '@kontiki/mvcc';
-import { type ConfState, decodeChange, type Entry } from '@kontiki/raft';
+import type { ConfState, Entry } from '@kontiki/raft';
+import { decodeChange } from '@kontiki/raft/internal';
 import { decodeRequest } from '../log/request.js';
 import { MembersTable } from '../tables/members.js';
 import { MetaTable } from '../tables/meta.js';

@@ -3,7 +3,7 @@
  * directory of its log. The two are converted like a directory of etcd, if the file is of the cluster and the history of the log.
  */
 import { hexId } from '@kontiki/cluster';
-import { decodeChange, stepsOf } from '@kontiki/raft';
+import { decodeChange, stepsOf } from '@kontiki/raft/internal';
 import { type FileSystem, messageOf } from '@kontiki/std';
 import { checkOneHistory, mayBeCutShort, readWal } from '@kontiki/wal';
 import { DataDirError, type DataDirPaths, listIfExists, UnusableFilesError } from '../layout/data-dir.js';

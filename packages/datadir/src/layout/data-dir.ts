@@ -1,5 +1,5 @@
 import type { DirectoryLock, FileSystem } from '@kontiki/std';
-import { syncPath } from '@kontiki/wal';
+import { syncPath } from '@kontiki/wal/internal';
 import { unexpandedPathProblem } from './unexpanded-path.js';
 
 /** The directories in which a member stores its data. */

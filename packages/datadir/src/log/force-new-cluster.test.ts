@@ -1,5 +1,6 @@
 import { encodeMemberChange, type MemberChange } from '@kontiki/cluster';
-import { type Entry, encodeChange } from '@kontiki/raft';
+import type { Entry } from '@kontiki/raft';
+import { encodeChange } from '@kontiki/raft/internal';
 import { expect, it, vi } from 'vitest';
 import { forceNewCluster, readLoggedMembers } from './force-new-cluster.js';
 import type { RaftLog, RecoveredRaftLog } from './raft-log.js';

@@ -2,7 +2,8 @@
  * Encodes and decodes the record types of etcd's write-ahead log.
  */
 
-import { EntryView, entrySize, etcdserver, raft, wal as walpb, writeEntry } from '@kontiki/proto';
+import { EntryView, etcdserver, raft, wal as walpb } from '@kontiki/proto';
+import { entrySize, writeEntry } from '@kontiki/proto/internal';
 import { EntryTag } from '@kontiki/proto/tags';
 import type { ConfState, Entry, HardState } from '@kontiki/raft';
 import { concat, EMPTY, equals, messageOf } from '@kontiki/std';

@@ -1,12 +1,5 @@
-import {
-  type EncodedOperation,
-  etcdserver,
-  internal,
-  maxEntryBytes,
-  type Proposer,
-  rpc,
-  writeOperation,
-} from '@kontiki/proto';
+import { etcdserver, internal, rpc } from '@kontiki/proto';
+import { type EncodedOperation, maxEntryBytes, type Proposer, writeOperation } from '@kontiki/proto/internal';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodeRequest, encodeRequest } from './request.js';

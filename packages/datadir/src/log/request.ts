@@ -1,5 +1,6 @@
 import type { Identity } from '@kontiki/auth';
-import { BinaryReader, etcdserver, internal, OperationView, rpc } from '@kontiki/proto';
+import { BinaryReader, etcdserver, internal, rpc } from '@kontiki/proto';
+import { OperationView } from '@kontiki/proto/internal';
 import type { Request } from '@kontiki/rules';
 import { decodeNestedRequest } from '../encoding/nested-txn.js';
 import { TolerantReader } from '../encoding/tolerant-reader.js';

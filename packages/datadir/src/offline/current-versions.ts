@@ -1,4 +1,5 @@
-import { isTombstone, type Records } from '@kontiki/mvcc';
+import type { Records } from '@kontiki/mvcc';
+import { isTombstone } from '@kontiki/mvcc/internal';
 import { LatestVersions } from './latest-versions.js';
 import { OrdinalSet } from './ordinal-set.js';
 

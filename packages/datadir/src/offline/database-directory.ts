@@ -1,8 +1,10 @@
 /*
  * The database of a Kontiki member, read as the snapshot that the member would make of it.
  */
-import { HISTORY_TABLE, MvccError, type Records } from '@kontiki/mvcc';
+
+import { MvccError, type Records } from '@kontiki/mvcc';
 import { readFileBackend, type StoredContent, verifyFileBackend } from '@kontiki/mvcc/files';
+import { HISTORY_TABLE } from '@kontiki/mvcc/internal';
 import { type FileSystem, fromLatin1, toLatin1 } from '@kontiki/std';
 import { OfflineError } from '../errors.js';
 import type { DatabaseContent } from '../etcd/small-tables.js';

@@ -6,15 +6,10 @@ import {
   NO_DOWNGRADE,
   parseMinorVersion,
 } from '@kontiki/cluster';
-import {
-  type Backend,
-  type BackendContent,
-  decodeRevision,
-  HISTORY_TABLE,
-  type Records,
-  readMarks,
-} from '@kontiki/mvcc';
-import { type Entry, NO_NODE } from '@kontiki/raft';
+import type { Backend, BackendContent, Records } from '@kontiki/mvcc';
+import { decodeRevision, HISTORY_TABLE, readMarks } from '@kontiki/mvcc/internal';
+import type { Entry } from '@kontiki/raft';
+import { NO_NODE } from '@kontiki/raft/internal';
 import { toLatin1 } from '@kontiki/std';
 import { OfflineError } from '../errors.js';
 import { SMALL_TABLES, SmallTables } from '../etcd/small-tables.js';

@@ -5,7 +5,9 @@
  * - above the compacted revision, all versions;
  * - at or below it, the versions that are current at the requested revision. If no key exists at that revision, those that the compaction keeps.
  */
-import { decodeRevision, HISTORY_TABLE, isTombstone, type Records } from '@kontiki/mvcc';
+
+import type { Records } from '@kontiki/mvcc';
+import { decodeRevision, HISTORY_TABLE, isTombstone } from '@kontiki/mvcc/internal';
 import { crc32c, fromLatin1 } from '@kontiki/std';
 import { OfflineError } from '../errors.js';
 import type { Phase } from '../progress.js';

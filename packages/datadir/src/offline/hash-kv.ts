@@ -1,4 +1,5 @@
-import { HISTORY_TABLE, readMarks, rowsOf } from '@kontiki/mvcc';
+import { rowsOf } from '@kontiki/mvcc';
+import { HISTORY_TABLE, readMarks } from '@kontiki/mvcc/internal';
 import { nodeFileSystem } from '@kontiki/std/node';
 import { SmallTables } from '../etcd/small-tables.js';
 import { type CommandOptions, Meter } from '../progress.js';

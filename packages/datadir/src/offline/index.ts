@@ -2,12 +2,11 @@
 
 export { OfflineError, type OfflineErrorCode } from '../errors.js';
 export type { CommandOptions, Phase, Progress } from '../progress.js';
-export { checkSnapshot, type SnapshotPosition, snapshotAuthRevision } from './check-snapshot.js';
 export { type DefragmentOptions, type DefragmentResult, defragment } from './defragment.js';
 export { type ExportOptions, type ExportResult, exportEtcdDirectory } from './export-etcd-directory.js';
 export type { Finding } from './findings.js';
 export { type HashKvOptions, type HashKvResult, hashKv } from './hash-kv.js';
-export { type Host as OfflineHost, nodeHost as nodeOfflineHost } from './host.js';
+export { nodeHost as nodeOfflineHost } from './host.js';
 export { type MigrateOptions, type MigrateResult, migrate } from './migrate.js';
 export type { ChangeSource, RecordedChanges, RecordedLease } from './recorded-changes.js';
 export { repair } from './repair.js';

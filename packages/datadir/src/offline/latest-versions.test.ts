@@ -1,4 +1,4 @@
-import { encodeKeyValue } from '@kontiki/mvcc';
+import { encodeKeyValue } from '@kontiki/mvcc/internal';
 import { EMPTY } from '@kontiki/std';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';

@@ -3,7 +3,8 @@
  * leases that keys are attached to.
  */
 import type { RecordChunks } from '@kontiki/bbolt';
-import { decodeRevision, encodeRevision, type Records } from '@kontiki/mvcc';
+import type { Records } from '@kontiki/mvcc';
+import { decodeRevision, encodeRevision } from '@kontiki/mvcc/internal';
 import { kv } from '@kontiki/proto';
 import { compare } from '@kontiki/std';
 import { OfflineError } from '../errors.js';

@@ -2,16 +2,8 @@ import { lstatSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, symli
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { DatabaseReader, fileSource } from '@kontiki/bbolt';
-import {
-  all,
-  type Backend,
-  decodeRevision,
-  encodeKeyValue,
-  HISTORY_TABLE,
-  isTombstone,
-  MvccStore,
-  rowsOf,
-} from '@kontiki/mvcc';
+import { all, type Backend, MvccStore, rowsOf } from '@kontiki/mvcc';
+import { decodeRevision, encodeKeyValue, HISTORY_TABLE, isTombstone } from '@kontiki/mvcc/internal';
 import { openMemoryBackend } from '@kontiki/mvcc/testing';
 import { kv } from '@kontiki/proto';
 import { nodeFileSystem } from '@kontiki/std/node';

@@ -10,8 +10,9 @@ import {
   parseInitialCluster,
 } from '@kontiki/cluster';
 import { type Parsed, parseUrls } from '@kontiki/daemon/flags';
-import { decodeRevision, encodeRevision, HISTORY_TABLE, markScheduled, type Records, readMarks } from '@kontiki/mvcc';
-import { encodeChange } from '@kontiki/raft';
+import type { Records } from '@kontiki/mvcc';
+import { decodeRevision, encodeRevision, HISTORY_TABLE, markScheduled, readMarks } from '@kontiki/mvcc/internal';
+import { encodeChange } from '@kontiki/raft/internal';
 import { EMPTY, type File, fromLatin1, type Logger, noopLogger, toLatin1 } from '@kontiki/std';
 import { DEFAULT_REVISION_BUMP } from '../database/bump-revision.js';
 import { OfflineError } from '../errors.js';

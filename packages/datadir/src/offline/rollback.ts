@@ -1,5 +1,5 @@
 import { hexId, parseMember } from '@kontiki/cluster';
-import { findFileBackend } from '@kontiki/mvcc/files';
+import { findFileBackend } from '@kontiki/mvcc/internal';
 import type { Clock, FileSystem, Logger } from '@kontiki/std';
 import { nodeFileSystem, systemClock } from '@kontiki/std/node';
 import type { DatabaseDependencies } from '../database/find-database.js';

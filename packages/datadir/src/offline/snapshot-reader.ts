@@ -1,5 +1,6 @@
 import type { RecordsOptions } from '@kontiki/bbolt';
-import { decodeRevision, isTombstone, type Records, readMarks } from '@kontiki/mvcc';
+import type { Records } from '@kontiki/mvcc';
+import { decodeRevision, isTombstone, readMarks } from '@kontiki/mvcc/internal';
 import { kv } from '@kontiki/proto';
 import { type File, fromLatin1, toLatin1 } from '@kontiki/std';
 import { OfflineError } from '../errors.js';

@@ -1,5 +1,6 @@
 import { parseMinorVersion } from '@kontiki/cluster';
-import { decodeRevision, HISTORY_TABLE, isTombstone, type Records } from '@kontiki/mvcc';
+import type { Records } from '@kontiki/mvcc';
+import { decodeRevision, HISTORY_TABLE, isTombstone } from '@kontiki/mvcc/internal';
 import { crc32c, type File } from '@kontiki/std';
 import { nodeFileSystem } from '@kontiki/std/node';
 import { OfflineError } from '../errors.js';

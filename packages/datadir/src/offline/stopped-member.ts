@@ -3,7 +3,7 @@
  */
 
 import type { Backend } from '@kontiki/mvcc';
-import { findFileBackend } from '@kontiki/mvcc/files';
+import { findFileBackend } from '@kontiki/mvcc/internal';
 import { type Logger, noopLogger } from '@kontiki/std';
 import { nodeFileSystem, systemClock } from '@kontiki/std/node';
 import { readWal, WalError, type WalRecord } from '@kontiki/wal';

@@ -3,7 +3,8 @@
  */
 
 import { compareMinorVersions, formatClusterVersion, type MinorVersion, parseMinorVersion } from '@kontiki/cluster';
-import { type Backend, META_TABLE } from '@kontiki/mvcc';
+import type { Backend } from '@kontiki/mvcc';
+import { META_TABLE } from '@kontiki/mvcc/internal';
 import type { Entry } from '@kontiki/raft';
 import { fromLatin1 } from '@kontiki/std';
 import { OfflineError } from '../errors.js';

@@ -2,7 +2,8 @@
  * A database file of etcd. A snapshot is the same file followed by its SHA-256.
  */
 import { BboltError, DatabaseReader, fileSource, type PageSource, type RecordsOptions } from '@kontiki/bbolt';
-import { HISTORY_TABLE, type Records } from '@kontiki/mvcc';
+import type { Records } from '@kontiki/mvcc';
+import { HISTORY_TABLE } from '@kontiki/mvcc/internal';
 import { type File, type FileSystem, fromLatin1 } from '@kontiki/std';
 import { OfflineError } from '../errors.js';
 import { isFile } from '../layout/data-dir.js';

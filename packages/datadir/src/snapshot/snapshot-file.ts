@@ -10,19 +10,8 @@ import {
   streamDatabase,
   type WriterOptions,
 } from '@kontiki/bbolt';
-import {
-  type Backend,
-  type BackendContent,
-  HISTORY_TABLE,
-  historyRuns,
-  META_TABLE,
-  putRow,
-  type Records,
-  type RowCursor,
-  readMarks,
-  rowsOf,
-  tablesOf,
-} from '@kontiki/mvcc';
+import { type Backend, type BackendContent, putRow, type Records, rowsOf, tablesOf } from '@kontiki/mvcc';
+import { HISTORY_TABLE, historyRuns, META_TABLE, type RowCursor, readMarks } from '@kontiki/mvcc/internal';
 import { compare, equals, type File } from '@kontiki/std';
 import { COUNTDOWN_TABLE, LEASE_TABLE, withoutCountdowns } from '../tables/leases.js';
 

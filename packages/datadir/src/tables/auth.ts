@@ -1,7 +1,7 @@
 import type { AuthContent, AuthStore, Role, User } from '@kontiki/auth';
 import type { Backend } from '@kontiki/mvcc';
 import { auth } from '@kontiki/proto';
-import { fromProtoPermission, toProtoPermission } from '@kontiki/rules';
+import { fromProtoPermission, toProtoPermission } from '@kontiki/rules/internal';
 import { viewOf } from '@kontiki/std';
 import { decodeText, encodeText, TextPreservingWriter } from '../encoding/text.js';
 import { TolerantReader } from '../encoding/tolerant-reader.js';

@@ -5,4 +5,3 @@
  */
 export { type BackendCase, type BackendPlace, backendSuite } from './backend-suite.js';
 export { openMemoryBackend } from './memory-backend.js';
-export { type Logged, NaiveStore } from './model.js';

@@ -1,5 +1,6 @@
 import { MemoryFileSystem } from '@kontiki/std/testing';
-import { type FileBackend, type FileBackendOptions, findFileBackend } from '../adapters/file-backend.js';
+import type { FileBackend, FileBackendOptions } from '../adapters/file-backend.js';
+import { findFileBackend } from '../adapters/find-backend.js';
 
 /**
  * Opens a file backend on a file system in memory.

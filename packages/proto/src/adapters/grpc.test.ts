@@ -1,7 +1,7 @@
 import * as grpc from '@grpc/grpc-js';
 import { afterAll, beforeAll, describe, expect, expectTypeOf, it } from 'vitest';
 import { errors, lock, rpc } from '../index.js';
-import { toGrpcMethod, toGrpcService } from './grpc.js';
+import { toGrpcService } from './grpc.js';
 
 const service = toGrpcService(rpc.WatchDefinition);
 const kvService = toGrpcService(rpc.KVDefinition);
@@ -57,7 +57,7 @@ afterAll(() => {
 });
 
 function put(request: rpc.PutRequest): Promise<rpc.PutResponse | undefined> {
-  const { path, requestSerialize, responseDeserialize } = toGrpcMethod(rpc.KVDefinition.methods.put);
+  const { path, requestSerialize, responseDeserialize } = toGrpcService(rpc.KVDefinition).put;
   return new Promise((resolve, reject) => {
     client.makeUnaryRequest(path, requestSerialize, responseDeserialize, request, (error, response) => {
       if (error) reject(error);

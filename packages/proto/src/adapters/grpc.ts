@@ -21,8 +21,7 @@ export function toGrpcService<Service extends ServiceDefinition>(service: Servic
   return Object.fromEntries(methods) as GrpcService<Service>;
 }
 
-/** Converts a method for `Client.makeUnaryRequest` and similar calls. */
-export function toGrpcMethod<Request, Response>(
+function toGrpcMethod<Request, Response>(
   method: MethodDefinition<Request, Response>,
 ): grpc.MethodDefinition<Request, Response> {
   return {

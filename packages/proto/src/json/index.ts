@@ -7,7 +7,5 @@
 export { fromJson } from './from-json.js';
 export { JsonLength } from './json-length.js';
 export { JsonTranscoder } from './json-transcoder.js';
-export { JsonNumber, JsonObject, jsonValues } from './parse.js';
-export { httpPathOf, methodsByHttpPath } from './routes.js';
-export { messagesOf } from './schema.js';
+export { httpPathOf } from './routes.js';
 export { type JsonMessage, type JsonValue, toJson } from './to-json.js';

@@ -66,20 +66,3 @@ export function writeOperation(
   }
   return putNumberField(target, at, RequestHeaderTag.authRevision, revision);
 }
-
-/**
- * Encodes an entry with any header.
- * @param header  an encoded `RequestHeader`
- */
-export function encodeOperationWithHeader(
-  operation: EncodedOperation,
-  body: Uint8Array,
-  header: Uint8Array,
-): Uint8Array {
-  const entry = new Uint8Array(MAX_OVERHEAD_BYTES + body.length + header.length);
-  let at = putBytesField(entry, 0, TAGS[operation], body);
-  at = writeVarint(entry, at, InternalRaftRequestTag.header);
-  at = writeVarint(entry, at, header.length);
-  entry.set(header, at);
-  return entry.subarray(0, at + header.length);
-}

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { Event, type Event_EventType, KeyValue } from '../gen/kv.js';
 import { RangeResponse, type ResponseHeader, WatchResponse } from '../gen/rpc.js';
 import { PreencodedRangeResponse } from './range-response.js';
-import { encodeEvent, encodeWatchResponse } from './watch-response.js';
+import { encodeEventField, encodeWatchResponse } from './watch-response.js';
 
 const count = fc.oneof(fc.maxSafeNat(), fc.constantFrom(0, 1, 127, 128));
 const kv: fc.Arbitrary<KeyValue> = fc.record({
@@ -92,8 +92,8 @@ describe('responses from stored bytes', () => {
   it('an event has the same bytes as from the generated code', () => {
     fc.assert(
       fc.property(event, (each) => {
-        const ours = encodeEvent(each.type, stored(each.kv!), each.prevKv && stored(each.prevKv));
-        expect(hex(ours)).toBe(hex(Event.encode(each).finish()));
+        const ours = encodeEventField(each.type, stored(each.kv!), each.prevKv && stored(each.prevKv));
+        expect(hex(ours)).toBe(hex(WatchResponse.encode(WatchResponse.create({ events: [each] })).finish()));
       }),
     );
   });

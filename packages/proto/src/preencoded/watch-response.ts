@@ -1,7 +1,6 @@
 import type { Event_EventType } from '../gen/kv.js';
 import { WatchResponse } from '../gen/rpc.js';
 import { EventTag, WatchResponseTag } from '../gen/tags.js';
-import { BinaryWriter } from '../wire/writer.js';
 import {
   bytesFieldBytes,
   fieldHead,
@@ -30,16 +29,7 @@ export function encodeWatchResponse(response: EncodedWatchResponse): Uint8Array 
   return bytes;
 }
 
-/** Encodes an mvccpb.Event with encoded mvccpb.KeyValues. */
-export function encodeEvent(type: Event_EventType, kv: Uint8Array, prevKv?: Uint8Array): Uint8Array {
-  const writer = new BinaryWriter();
-  if (type !== 0) writer.tag(EventTag.type).int32(type);
-  writer.tag(EventTag.kv).bytes(kv);
-  if (prevKv !== undefined) writer.tag(EventTag.prevKv).bytes(prevKv);
-  return writer.finish();
-}
-
-/** Like {@link encodeEvent}, as a field of a WatchResponse. The result shares no memory, so it can be kept. */
+/** Encodes an mvccpb.Event with encoded KeyValues, as a field of a WatchResponse. The result shares no memory, so it can be kept. */
 export function encodeEventField(type: Event_EventType, kv: Uint8Array, prevKv?: Uint8Array): Uint8Array {
   const field = new Uint8Array(eventFieldBytes(type, kv, prevKv));
   putEventField(field, 0, type, kv, prevKv);

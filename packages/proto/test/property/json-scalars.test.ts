@@ -1,7 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { rpc } from '../../src/index.js';
-import { fromJson, jsonValues } from '../../src/json/index.js';
+import { fromJson } from '../../src/json/index.js';
+import { jsonValues } from '../../src/json/parse.js';
 
 /** Bytes and numbers in JSON, compared with the rules of Go's `encoding/base64` and `protojson`. */
 const PUT = 'etcdserverpb.PutRequest';

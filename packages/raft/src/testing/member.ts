@@ -11,7 +11,7 @@ import type { MemberView } from './invariants/invariant.js';
 import { MemoryDisk } from './memory-disk.js';
 
 /** The state of the test state machine after an entry: a digest of everything applied. */
-export function digestOf(before: number, entry: Entry): number {
+function digestOf(before: number, entry: Entry): number {
   let hash = Math.imul(before ^ entry.index, 0x01000193) ^ Math.imul(entry.term, 0x9e3779b1) ^ entry.kind.length;
   for (const byte of entry.data) hash = Math.imul(hash ^ byte, 0x01000193);
   return hash >>> 0;

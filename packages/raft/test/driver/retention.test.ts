@@ -2,7 +2,8 @@
 import { Deferred, noopLogger } from '@kontiki/std';
 import { MemoryFileSystem } from '@kontiki/std/testing';
 import { describe, expect, it } from 'vitest';
-import { type Message, OverflowFiles, type RaftDriverOptions } from '../../src/index.js';
+import { OverflowFiles } from '../../src/driver/overflow-files.js';
+import type { Message, RaftDriverOptions } from '../../src/index.js';
 import { DriverCluster, TICK_MS } from './driver-cluster.js';
 
 /** Three members, of which the first leads. */

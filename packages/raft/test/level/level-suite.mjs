@@ -6,7 +6,7 @@ import suite from 'abstract-level/test/index.js';
 import { MemoryLevel } from 'memory-level';
 import tape from 'tape';
 import { ReplicatedLevel } from '../../src/abstract-level/index.js';
-import { eventLoop as scheduler } from '../../src/index.js';
+import { eventLoop as scheduler } from '../../src/driver/scheduler.js';
 import { TcpTransport } from '../../src/node/index.js';
 
 const mode = JSON.parse(process.argv[2]);

@@ -3,7 +3,7 @@ import { SeededRandom } from '@kontiki/std';
 import { systemClock } from '@kontiki/std/node';
 import { MemoryFileSystem } from '@kontiki/std/testing';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { eventLoop } from '../../src/index.js';
+import { eventLoop } from '../../src/driver/scheduler.js';
 import { type NodePorts, recoverRaftNode, restoreRaftNode, TcpTransport } from '../../src/node/index.js';
 import { encode, TestCluster } from './test-cluster.js';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { encodeChange } from '../../src/index.js';
+import { encodeChange } from '../../src/membership/codec.js';
 import { bytes, inject, led, logOf, propose, sentBy } from './cluster.js';
 
 const confState = { voters: [1n, 2n, 3n], learners: [] };

@@ -1,6 +1,7 @@
 import { SeededRandom } from '@kontiki/std';
 import { describe, expect, it } from 'vitest';
-import { bootstrap, type ChangeStep, MemoryLog, type Message, RawNode } from '../../src/index.js';
+import { bootstrap, type ChangeStep, type Message, RawNode } from '../../src/index.js';
+import { MemoryLog } from '../../src/log/memory-log.js';
 import type { Network } from '../../src/testing/network.js';
 import { bytes, elect, inject, led, logOf, propose } from './cluster.js';
 

@@ -1,6 +1,6 @@
 import { raft } from '@kontiki/proto';
 import type { Message } from '@kontiki/raft';
-import { everyMessage } from '@kontiki/raft/testing';
+import { everyMessage } from '@kontiki/raft/internal';
 import { EMPTY } from '@kontiki/std';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';

@@ -11,7 +11,7 @@
  * Numbers are big-endian. A frame of type 1 is an append in the remembered term whose previous entry has the remembered
  * index and the same term.
  */
-import { entrySize, writeEntry } from '@kontiki/proto';
+import { entrySize, writeEntry } from '@kontiki/proto/internal';
 import type { AppendMessage, Entry } from '@kontiki/raft';
 import { assert } from '@kontiki/std';
 import { ByteQueue, writeUint64 } from './byte-queue.js';

@@ -2,7 +2,6 @@
 import {
   all,
   between,
-  contains,
   type KeyRange,
   MvccStore,
   type Op,
@@ -12,7 +11,8 @@ import {
   single,
   type Txn,
 } from '@kontiki/mvcc';
-import { NaiveStore, openMemoryBackend } from '@kontiki/mvcc/testing';
+import { contains, NaiveStore } from '@kontiki/mvcc/internal';
+import { openMemoryBackend } from '@kontiki/mvcc/testing';
 import { kv, rpc } from '@kontiki/proto';
 import { concat, EMPTY, fromLatin1 } from '@kontiki/std';
 import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';

@@ -5,8 +5,7 @@
  * @packageDocumentation
  */
 
-export { cutOff, failNth, flipBit, scramble, zero } from './corrupt.js';
 export { ManualClock } from './manual-clock.js';
 export type { MemoryFile, PowerCutMode } from './memory-file.js';
 export { type Hook, MemoryFileSystem, type Operation } from './memory-file-system.js';
-export { type MemoryDirectory, type MemoryNode, MemoryTree, systemError } from './memory-tree.js';
+export { MemoryTree, systemError } from './memory-tree.js';

@@ -11,7 +11,9 @@ const runWithoutEsModules = (code: string, name: string): Promise<string> =>
   run(process.execPath, ['--no-experimental-require-module', '--eval', code], folderOf(name));
 
 it.each(['raft', 'wal', 'mvcc', 'lease', 'auth'])('%s loads without ES modules, as in Jest', async (name) => {
-  const { exports } = JSON.parse(readFileSync(join(folderOf(name), 'package.json'), 'utf8'));
+  const { './internal': _, ...exports } = JSON.parse(
+    readFileSync(join(folderOf(name), 'package.json'), 'utf8'),
+  ).exports;
   const code = Object.keys(exports).map((entry) => `require('@kontiki/${name}${entry.slice(1)}');`);
   expect(await runWithoutEsModules(code.join(''), name)).toBe('');
 });

@@ -42,7 +42,7 @@ function exportsOf(folder: string, manifest: Manifest, repository: Repository): 
     if (!repository.files.includes(posix.join(folder, source))) {
       fail(`refers to ${source}, which does not exist`, 'Write that file or remove the entry point');
     }
-    // Tools run from their sources, and private packages are bundled from theirs. Only tools import `./internal`.
+    // Tools run from their sources, and private packages are bundled from theirs. `./internal` is used in these ways only.
     if (manifest.private || name === './internal') continue;
     const expected = JSON.stringify(conditionsOf(source));
     if (JSON.stringify(entry) !== expected) {

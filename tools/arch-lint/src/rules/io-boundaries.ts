@@ -34,7 +34,7 @@ const PURE: Readonly<Record<string, readonly string[]>> = {
   'node:path': ['posix'],
   'node:url': ['domainToASCII'],
   'node:util': ['isDeepStrictEqual'],
-  '@kontiki/auth/node': ['SimpleTokens', 'JwtTokens', 'JwtAlgorithm', 'JWT_ALGORITHMS', 'PASSWORD_BYTES_MAX'],
+  '@kontiki/auth/node': ['SimpleTokens', 'JwtTokens', 'JwtAlgorithm', 'JWT_ALGORITHMS'],
 };
 const ADAPTERS = /^@kontiki\/\w+\/node$/;
 

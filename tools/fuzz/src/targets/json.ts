@@ -1,6 +1,6 @@
 import { rpc } from '@kontiki/proto';
 import { toJson } from '@kontiki/proto/json';
-import { parseRequests } from 'kontiki/testing';
+import { parseRequests } from 'kontiki/internal';
 import type { Target } from '../target.js';
 
 /** The first byte of the input selects one. */

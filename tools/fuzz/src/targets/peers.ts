@@ -1,5 +1,5 @@
 import type { Message } from '@kontiki/raft';
-import { AppendDecoder, AppendEncoder, MessageDecoder, MessageEncoder, PeerError } from 'kontiki/testing';
+import { AppendDecoder, AppendEncoder, MessageDecoder, MessageEncoder, PeerError } from 'kontiki/internal';
 import { refusal, type Target } from '../target.js';
 
 const FRAME_MAX_BYTES = 1 << 20;

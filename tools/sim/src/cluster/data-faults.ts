@@ -1,4 +1,4 @@
-import { chance, pick } from '@kontiki/sim';
+import { chance, pick } from '@kontiki/sim/internal';
 import type { Fault, Strike } from '../world/faults.js';
 import type { Cluster } from './cluster.js';
 import type { MemberHost } from './member-host.js';

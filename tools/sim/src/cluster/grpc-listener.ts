@@ -1,6 +1,6 @@
 import type { Method, Status } from '@kontiki/grpc';
 import { StatusCode } from '@kontiki/grpc/client';
-import { chance, pick } from '@kontiki/sim';
+import { chance, pick } from '@kontiki/sim/internal';
 import { Deferred, pause } from '@kontiki/std';
 import { InProcessStreamCall, InProcessUnaryCall, LargeResponse } from 'kontiki/internal';
 import type { Process } from '../world/host.js';

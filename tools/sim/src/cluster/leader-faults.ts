@@ -1,4 +1,4 @@
-import { between } from '@kontiki/sim';
+import { between } from '@kontiki/sim/internal';
 import type { Fault } from '../world/faults.js';
 import type { Cluster } from './cluster.js';
 

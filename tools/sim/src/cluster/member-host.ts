@@ -1,6 +1,6 @@
 import { ClusterBootstrapError } from '@kontiki/cluster';
 import { MemberRemovedError } from '@kontiki/datadir';
-import { chance } from '@kontiki/sim';
+import { chance } from '@kontiki/sim/internal';
 import { assert } from '@kontiki/std';
 import { type LocalMember, parseCommandLine, type ServerOptions } from 'kontiki/internal';
 import type { ClusterChecks } from '../checks/cluster-checks.js';

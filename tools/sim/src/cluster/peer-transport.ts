@@ -1,6 +1,6 @@
 import type { PeerProfile } from '@kontiki/cluster';
 import type { Message, SnapshotMessage } from '@kontiki/raft';
-import { chance } from '@kontiki/sim';
+import { chance } from '@kontiki/sim/internal';
 import { backoffMs, pause, type Timer } from '@kontiki/std';
 import {
   NO_FEATURES,

@@ -1,4 +1,4 @@
-import { chance, pick } from '@kontiki/sim';
+import { chance, pick } from '@kontiki/sim/internal';
 import type { Random } from '@kontiki/std';
 import type { MemberLimits } from 'kontiki/internal';
 

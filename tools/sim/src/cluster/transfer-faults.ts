@@ -1,4 +1,4 @@
-import { chance } from '@kontiki/sim';
+import { chance } from '@kontiki/sim/internal';
 import type { Process } from '../world/host.js';
 
 /**

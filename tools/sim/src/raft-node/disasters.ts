@@ -1,6 +1,6 @@
 import { RaftError } from '@kontiki/raft';
 import { recoverRaftNode, restoreRaftNode } from '@kontiki/raft/node';
-import { chance, pick } from '@kontiki/sim';
+import { chance, pick } from '@kontiki/sim/internal';
 import { History } from './history.js';
 import { createFile } from './lists.js';
 import { CALL_TIMEOUT_MS, DIRECTORY, type NodeHost } from './node-host.js';

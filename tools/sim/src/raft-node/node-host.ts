@@ -1,6 +1,6 @@
 import { RaftError } from '@kontiki/raft';
 import { type DiskRaftNodeOptions, type NodeDriverOptions, type RaftNode, startRaftNode } from '@kontiki/raft/node';
-import { chance, pick } from '@kontiki/sim';
+import { chance, pick } from '@kontiki/sim/internal';
 import { fromLatin1 } from '@kontiki/std';
 import { Host, type Process } from '../world/host.js';
 import { loggerOf } from '../world/logger.js';

@@ -1,6 +1,6 @@
 import { RaftError } from '@kontiki/raft';
 import type { RaftNode } from '@kontiki/raft/node';
-import { chance, pick } from '@kontiki/sim';
+import { chance, pick } from '@kontiki/sim/internal';
 import type { Random } from '@kontiki/std';
 import type { Conditions } from '../world/conditions.js';
 import { addressOf, CALL_TIMEOUT_MS, type NodeCluster, NodeHost, type NodeSetup } from './node-host.js';

@@ -1,5 +1,5 @@
 /* Mistakes of an operator. After each, the cluster has to go on with one history. */
-import { chance, pick } from '@kontiki/sim';
+import { chance, pick } from '@kontiki/sim/internal';
 import { History } from './history.js';
 import { createFile } from './lists.js';
 import { addressOf, CALL_TIMEOUT_MS, type NodeHost, peersOf } from './node-host.js';

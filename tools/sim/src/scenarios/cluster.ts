@@ -1,5 +1,5 @@
 import { election, health, kontiki, lock, rpc, type ServiceDefinition } from '@kontiki/proto';
-import { chance } from '@kontiki/sim';
+import { chance } from '@kontiki/sim/internal';
 import { BRANCHES, OBSERVED_BRANCHES } from '../cluster/branches.js';
 import { Cluster } from '../cluster/cluster.js';
 import { dataFaults } from '../cluster/data-faults.js';

@@ -1,4 +1,4 @@
-import { between } from '@kontiki/sim';
+import { between } from '@kontiki/sim/internal';
 import type { Cluster } from '../cluster/cluster.js';
 import { attempt, User } from '../workloads/workload.js';
 import type { Conditions } from '../world/conditions.js';

@@ -1,7 +1,7 @@
 /* Members whose databases reach their quota: first with history, amid faults, and then with live keys. */
 import { NOSPACE } from '@kontiki/cluster';
 import { rpc } from '@kontiki/proto';
-import { between, chance, pick } from '@kontiki/sim';
+import { between, chance, pick } from '@kontiki/sim/internal';
 import { fromLatin1, type Random } from '@kontiki/std';
 import type { Cluster } from '../cluster/cluster.js';
 import type { Settings } from '../cluster/settings.js';

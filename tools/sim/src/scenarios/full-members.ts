@@ -1,7 +1,7 @@
 /* Members that clients fill until they refuse writes for lack of memory. */
 import type { Client } from '@kontiki/client';
 import { rpc } from '@kontiki/proto';
-import { between, pick } from '@kontiki/sim';
+import { between, pick } from '@kontiki/sim/internal';
 import { fromLatin1, messageOf, type Random } from '@kontiki/std';
 import type { Cluster } from '../cluster/cluster.js';
 import type { Settings } from '../cluster/settings.js';

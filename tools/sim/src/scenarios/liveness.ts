@@ -2,7 +2,7 @@
  * What must happen within a bound: a healthy majority accepts writes, all members recover, and nothing is left over.
  */
 import { isRunning, isStarted, type Member } from '@kontiki/cluster';
-import { chance, shuffle } from '@kontiki/sim';
+import { chance, shuffle } from '@kontiki/sim/internal';
 import type { Cluster } from '../cluster/cluster.js';
 import { CLIENT_PORT } from '../cluster/grpc-frames.js';
 import type { MemberHost } from '../cluster/member-host.js';

@@ -1,5 +1,5 @@
 import { type Client, createClient } from '@kontiki/client';
-import { between, chance } from '@kontiki/sim';
+import { between, chance } from '@kontiki/sim/internal';
 import { ClusterChecks } from '../checks/cluster-checks.js';
 import { GrpcChannel } from '../cluster/grpc-channel.js';
 import { MemberHost, peerUrlOf } from '../cluster/member-host.js';

@@ -1,5 +1,5 @@
 import { createClient } from '@kontiki/client';
-import { between, pick } from '@kontiki/sim';
+import { between, pick } from '@kontiki/sim/internal';
 import { pause } from '@kontiki/std';
 import { ClusterChecks } from '../checks/cluster-checks.js';
 import { GrpcChannel } from '../cluster/grpc-channel.js';

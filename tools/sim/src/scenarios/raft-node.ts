@@ -1,4 +1,4 @@
-import { chance, pick, shuffle } from '@kontiki/sim';
+import { chance, pick, shuffle } from '@kontiki/sim/internal';
 import { strikeDisaster } from '../raft-node/disasters.js';
 import { History } from '../raft-node/history.js';
 import { LIST_KINDS } from '../raft-node/lists.js';

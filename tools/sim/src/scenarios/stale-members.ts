@@ -2,7 +2,7 @@
  * Members that lack the cluster's state while clients without permission call them. Random faults rarely last long
  * enough for that, or cut off those clients too.
  */
-import { between } from '@kontiki/sim';
+import { between } from '@kontiki/sim/internal';
 import type { Cluster } from '../cluster/cluster.js';
 import type { MemberHost } from '../cluster/member-host.js';
 import { addLearner } from '../workloads/operator.js';

@@ -1,4 +1,4 @@
-import { GOOD_LINK } from '@kontiki/sim';
+import { GOOD_LINK } from '@kontiki/sim/internal';
 import { fromLatin1, type SeededRandom } from '@kontiki/std';
 import type { MemberLimits } from 'kontiki/internal';
 import { Cluster } from '../cluster/cluster.js';

@@ -1,4 +1,4 @@
-import { pick } from '@kontiki/sim';
+import { pick } from '@kontiki/sim/internal';
 import { fromLatin1, noopLogger } from '@kontiki/std';
 import {
   BackupReader,

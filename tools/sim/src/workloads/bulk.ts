@@ -1,5 +1,5 @@
 import { type DeepPartial, rpc } from '@kontiki/proto';
-import { pick } from '@kontiki/sim';
+import { pick } from '@kontiki/sim/internal';
 import { fromLatin1 } from '@kontiki/std';
 import { READ_PAUSE } from '../cluster/grpc-frames.js';
 import { call, type User } from './workload.js';

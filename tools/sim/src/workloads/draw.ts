@@ -1,4 +1,4 @@
-import { chance } from '@kontiki/sim';
+import { chance } from '@kontiki/sim/internal';
 import type { Random } from '@kontiki/std';
 import { backup } from './backup.js';
 import { bulkRequests } from './bulk.js';

@@ -1,6 +1,6 @@
 import { isEtcdError } from '@kontiki/client';
 import { type DeepPartial, rpc } from '@kontiki/proto';
-import { between, chance, pick } from '@kontiki/sim';
+import { between, chance, pick } from '@kontiki/sim/internal';
 import { fromLatin1, type Random } from '@kontiki/std';
 import { attempt, call, callStream, type User } from './workload.js';
 

@@ -2,7 +2,7 @@ import type { Lease } from '@kontiki/client';
 import { election as elections, lock } from '@kontiki/client/recipes';
 import { decodeRequest } from '@kontiki/datadir';
 import { election, lock as locks, rpc } from '@kontiki/proto';
-import { between, chance, pick } from '@kontiki/sim';
+import { between, chance, pick } from '@kontiki/sim/internal';
 import { fromLatin1 } from '@kontiki/std';
 import type { Cluster } from '../cluster/cluster.js';
 import { attempt, call, callStream, type User } from './workload.js';

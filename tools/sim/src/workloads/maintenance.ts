@@ -1,5 +1,5 @@
 import { health, kontiki, rpc } from '@kontiki/proto';
-import { pick } from '@kontiki/sim';
+import { pick } from '@kontiki/sim/internal';
 import { call, callStream, type User } from './workload.js';
 
 const MAINTENANCE = rpc.MaintenanceDefinition.methods;

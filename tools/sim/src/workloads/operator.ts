@@ -1,7 +1,7 @@
 import type { Client } from '@kontiki/client';
 import { isRunning, type Member } from '@kontiki/cluster';
 import { kontiki, rpc } from '@kontiki/proto';
-import { chance, pick } from '@kontiki/sim';
+import { chance, pick } from '@kontiki/sim/internal';
 import { messageOf, pause } from '@kontiki/std';
 import type { Cluster } from '../cluster/cluster.js';
 import type { MemberHost } from '../cluster/member-host.js';

@@ -1,5 +1,5 @@
 import { kontiki, rpc } from '@kontiki/proto';
-import { pick } from '@kontiki/sim';
+import { pick } from '@kontiki/sim/internal';
 import { fromLatin1, toLatin1 } from '@kontiki/std';
 import { call, type User } from './workload.js';
 

@@ -1,6 +1,6 @@
 import { GrpcCallError } from '@kontiki/grpc/client';
 import { type DeepPartial, errors, type MethodDefinition, rpc } from '@kontiki/proto';
-import { chance, pick } from '@kontiki/sim';
+import { chance, pick } from '@kontiki/sim/internal';
 import { fromLatin1 } from '@kontiki/std';
 import type { AuthModel } from '../checks/auth-model.js';
 import { GrpcChannel } from '../cluster/grpc-channel.js';

@@ -1,5 +1,5 @@
 import { type Client, isEtcdError } from '@kontiki/client';
-import { chance, pick } from '@kontiki/sim';
+import { chance, pick } from '@kontiki/sim/internal';
 import { ROOT } from '../cluster/cluster.js';
 import type { User } from './workload.js';
 

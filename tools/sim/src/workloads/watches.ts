@@ -1,6 +1,6 @@
 import { type Client, isEtcdError, type KeyValue } from '@kontiki/client';
 import { type DeepPartial, rpc } from '@kontiki/proto';
-import { between, chance, pick } from '@kontiki/sim';
+import { between, chance, pick } from '@kontiki/sim/internal';
 import type { Random } from '@kontiki/std';
 import type { Version } from '../checks/key-model.js';
 import { Watcher } from '../checks/watcher.js';

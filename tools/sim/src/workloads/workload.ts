@@ -1,6 +1,6 @@
 import { type Client, type ClientOptions, isEtcdError } from '@kontiki/client';
 import type { DeepPartial, MethodDefinition } from '@kontiki/proto';
-import { between, chance, pick } from '@kontiki/sim';
+import { between, chance, pick } from '@kontiki/sim/internal';
 import { pause, type Random } from '@kontiki/std';
 import type { Cluster } from '../cluster/cluster.js';
 import { CLIENT_PORT } from '../cluster/grpc-frames.js';

@@ -1,7 +1,7 @@
 /*
  * Faults that wait for a moment at which they do the most harm.
  */
-import { chance, pick } from '@kontiki/sim';
+import { chance, pick } from '@kontiki/sim/internal';
 import { crashAtCall, type Fault, MACHINE_FAULTS, type Strike } from './faults.js';
 import type { Host } from './host.js';
 

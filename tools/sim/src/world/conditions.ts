@@ -1,4 +1,5 @@
-import { GOOD_LINK, type LinkQuality, pick, type Range } from '@kontiki/sim';
+import type { LinkQuality, Range } from '@kontiki/sim';
+import { GOOD_LINK, pick } from '@kontiki/sim/internal';
 import type { Host } from './host.js';
 import type { World } from './world.js';
 

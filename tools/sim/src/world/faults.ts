@@ -1,4 +1,5 @@
-import { between, chance, GOOD_LINK, type LinkQuality, pick, shuffle } from '@kontiki/sim';
+import type { LinkQuality } from '@kontiki/sim';
+import { between, chance, GOOD_LINK, pick, shuffle } from '@kontiki/sim/internal';
 import type { Random } from '@kontiki/std';
 import type { Conditions } from './conditions.js';
 import type { Host } from './host.js';

@@ -1,4 +1,4 @@
-import { between, chance, pick } from '@kontiki/sim';
+import { between, chance, pick } from '@kontiki/sim/internal';
 import type { Random } from '@kontiki/std';
 import { Conditions } from './conditions.js';
 import type { Fault } from './faults.js';

@@ -1,4 +1,4 @@
-import { GOOD_LINK } from '@kontiki/sim';
+import { GOOD_LINK } from '@kontiki/sim/internal';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { startClientProcess } from './host.js';

@@ -1,5 +1,6 @@
 /* How much a write can add to a prefix. */
-import { prefix as below, fromEtcd, isEmpty, type Key, type KeyRange, type PrefixTotals, single } from '@kontiki/mvcc';
+import { prefix as below, fromEtcd, type Key, type KeyRange, type PrefixTotals, single } from '@kontiki/mvcc';
+import { isEmpty } from '@kontiki/mvcc/internal';
 import type { rpc } from '@kontiki/proto';
 import { toLatin1 } from '@kontiki/std';
 

@@ -1,5 +1,7 @@
 /** Records what a client of the JSON gateway sees of one call. */
-import { httpPathOf, messagesOf, toJson } from '@kontiki/proto/json';
+
+import { messagesOf } from '@kontiki/proto/internal';
+import { httpPathOf, toJson } from '@kontiki/proto/json';
 import type { JsonClient, JsonResponse, Target } from '../../json-clients.js';
 import type { Call, Exchange } from './calls.js';
 import type { Transcript } from './differences.js';

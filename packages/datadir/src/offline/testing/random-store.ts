@@ -1,8 +1,9 @@
 import { createHash } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
-import { MvccStore, markScheduled, single } from '@kontiki/mvcc';
+import { MvccStore, single } from '@kontiki/mvcc';
 import type { FileBackend } from '@kontiki/mvcc/files';
-import { NaiveStore, openMemoryBackend } from '@kontiki/mvcc/testing';
+import { markScheduled, NaiveStore } from '@kontiki/mvcc/internal';
+import { openMemoryBackend } from '@kontiki/mvcc/testing';
 import { ManualClock } from '@kontiki/std/testing';
 import fc from 'fast-check';
 import { streamDatabaseOf } from '../../snapshot/snapshot-file.js';

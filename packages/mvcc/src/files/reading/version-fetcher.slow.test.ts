@@ -1,4 +1,5 @@
-import { flipBit, ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
+import { flipBit } from '@kontiki/std/internal';
+import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { all, between, single } from '../../range.js';

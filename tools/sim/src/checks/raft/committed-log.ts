@@ -1,4 +1,5 @@
-import { decodeChange, type Entry, type NodeId, stepsOf } from '@kontiki/raft';
+import type { Entry, NodeId } from '@kontiki/raft';
+import { decodeChange, stepsOf } from '@kontiki/raft/internal';
 import { assert, equals } from '@kontiki/std';
 
 /** The entry that was first applied at an index. */

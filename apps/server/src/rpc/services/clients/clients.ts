@@ -1,5 +1,6 @@
 import { RpcError } from '@kontiki/daemon/grpc';
-import { contains, type KeyRange } from '@kontiki/mvcc';
+import type { KeyRange } from '@kontiki/mvcc';
+import { contains } from '@kontiki/mvcc/internal';
 import { errors, kontiki } from '@kontiki/proto';
 import { header } from '@kontiki/rules';
 import { type Clock, fromLatin1, toLatin1 } from '@kontiki/std';

@@ -2,14 +2,8 @@ import { RpcError } from '@kontiki/daemon/grpc';
 import { type Cursor, fromEtcd, type RangeItem, type Steps } from '@kontiki/mvcc';
 import { bytesFieldBytes, errors, PreencodedRangeResponse, putBytesField, type rpc } from '@kontiki/proto';
 import { RangeResponseTag } from '@kontiki/proto/tags';
-import {
-  checkRangePermission,
-  checkRangeStream,
-  EncodedParts,
-  type HeaderField,
-  RequestError,
-  toRangeOptions,
-} from '@kontiki/rules';
+import { EncodedParts, type HeaderField, RequestError, toRangeOptions } from '@kontiki/rules';
+import { checkRangePermission, checkRangeStream } from '@kontiki/rules/internal';
 import { EMPTY } from '@kontiki/std';
 import type { Parts } from '../../../member-parts.js';
 import { RELEASE_TEXTS } from '../../../reads/compaction-holds.js';

@@ -1,6 +1,8 @@
 import { single } from '@kontiki/mvcc';
-import { KeepAliveResponseFields, rpc } from '@kontiki/proto';
-import { CallerPermissions, checkKeepAlivePermission, HeaderField, header } from '@kontiki/rules';
+import { rpc } from '@kontiki/proto';
+import { KeepAliveResponseFields } from '@kontiki/proto/internal';
+import { CallerPermissions, HeaderField, header } from '@kontiki/rules';
+import { checkKeepAlivePermission } from '@kontiki/rules/internal';
 import type { Counter } from '@kontiki/std';
 import { lackOfMemory } from '../../../admission/errors.js';
 import type { UserGate } from '../../../admission/quotas/user-gate.js';

@@ -1,7 +1,8 @@
 import { RpcError } from '@kontiki/daemon/grpc';
 import type { Amount, UsageEntry } from '@kontiki/mvcc';
 import { errors, kontiki } from '@kontiki/proto';
-import { header, measuredRange } from '@kontiki/rules';
+import { header } from '@kontiki/rules';
+import { measuredRange } from '@kontiki/rules/internal';
 import { fromLatin1, toLatin1 } from '@kontiki/std';
 import type { Parts } from '../../../member-parts.js';
 import type { RangeScheduler } from '../../../reads/range-scheduler.js';
