@@ -54,16 +54,17 @@ export type { RaftOptions } from './options.js';
 export { type ProposeResult, RawNode } from './raw-node.js';
 export type { Persist, ReadState, Ready } from './ready.js';
 export type { FollowerStatus, RaftStatus } from './status.js';
-export type {
-  ConfState,
-  Entry,
-  EntryKind,
-  HardState,
-  LogIndex,
-  NodeId,
-  Role,
-  Snapshot,
-  SnapshotMeta,
-  SoftState,
-  Term,
+export {
+  type ConfState,
+  type Entry,
+  type EntryKind,
+  type HardState,
+  type LogIndex,
+  NO_NODE,
+  type NodeId,
+  type Role,
+  type Snapshot,
+  type SnapshotMeta,
+  type SoftState,
+  type Term,
 } from './types.js';

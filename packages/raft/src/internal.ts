@@ -9,4 +9,3 @@ export { stepsOf } from './membership/change.js';
 export { decodeChange, encodeChange } from './membership/codec.js';
 export { quorum } from './membership/guards.js';
 export { everyMessage } from './testing/transport-suite.js';
-export { NO_NODE } from './types.js';

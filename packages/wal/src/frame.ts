@@ -14,9 +14,9 @@
  */
 import { type Synchronous, VARINT_TRUNCATED, VarintReader, varintSize, writeVarint } from '@kontiki/std';
 
-/** One record. Types other than {@link CRC_TYPE} are defined by the caller. */
+/** One record. Types other than 4, that of the log's checksums, are defined by the caller. */
 export interface WalRecord {
-  /** 0 ≤ type < 2^31, not {@link CRC_TYPE}. */
+  /** 0 ≤ type < 2^31, not 4. */
   readonly type: number;
   readonly data: Uint8Array;
 }

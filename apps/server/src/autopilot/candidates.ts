@@ -1,6 +1,5 @@
 import { hexId } from '@kontiki/cluster';
-import type { RaftStatus } from '@kontiki/raft';
-import { NO_NODE } from '@kontiki/raft/internal';
+import { NO_NODE, type RaftStatus } from '@kontiki/raft';
 import { type Clock, formatDuration, type Logger } from '@kontiki/std';
 import { type Candidacies, type Candidacy, DEFAULT_PRIORITY } from '../membership/candidacy.js';
 import type { CandidateFacts, Settings } from './facts.js';

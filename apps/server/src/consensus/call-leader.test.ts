@@ -1,5 +1,5 @@
 import { type Member, Membership } from '@kontiki/cluster';
-import { NO_NODE } from '@kontiki/raft/internal';
+import { NO_NODE } from '@kontiki/raft';
 import { ManualClock } from '@kontiki/std/testing';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { ServerError } from '../errors.js';

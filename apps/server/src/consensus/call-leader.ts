@@ -1,6 +1,6 @@
 import type { Member, Membership } from '@kontiki/cluster';
 import { LeaseError } from '@kontiki/lease';
-import { NO_NODE } from '@kontiki/raft/internal';
+import { NO_NODE } from '@kontiki/raft';
 import { type Clock, pause } from '@kontiki/std';
 import { ServerError } from '../errors.js';
 import type { Leadership } from './leadership.js';

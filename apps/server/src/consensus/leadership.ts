@@ -1,5 +1,4 @@
-import type { NodeId, SoftState, Term } from '@kontiki/raft';
-import { NO_NODE } from '@kontiki/raft/internal';
+import { NO_NODE, type NodeId, type SoftState, type Term } from '@kontiki/raft';
 
 export interface LeaderChange {
   readonly isLeader: boolean;

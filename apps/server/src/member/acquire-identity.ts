@@ -1,5 +1,5 @@
 import { createIdentity, type IdentityReport, identityToPropose, UNKNOWN_ORIGIN } from '@kontiki/cluster';
-import { NO_NODE } from '@kontiki/raft/internal';
+import { NO_NODE } from '@kontiki/raft';
 import { messageOf } from '@kontiki/std';
 import type { Parts } from '../member-parts.js';
 import { identityReportOf } from '../peers/identity.js';

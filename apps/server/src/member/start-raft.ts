@@ -1,7 +1,6 @@
 import { SimpleTokens } from '@kontiki/auth/node';
 import { type RecoveredRaftLog, restoredIndexOf } from '@kontiki/datadir';
-import { RaftDriver, RaftError, type RaftStatus } from '@kontiki/raft';
-import { NO_NODE } from '@kontiki/raft/internal';
+import { NO_NODE, RaftDriver, RaftError, type RaftStatus } from '@kontiki/raft';
 import type { Timer } from '@kontiki/std';
 import { firstEntryOfTerm } from '../apply/lease-checkpoint.js';
 import { Quota } from '../apply/quota.js';

@@ -5,7 +5,7 @@
 import { clusterId, hexId, type Member, memberId, type Sha1 } from '@kontiki/cluster';
 import type { Backend } from '@kontiki/mvcc';
 import { readFileBackend } from '@kontiki/mvcc/files';
-import { NO_NODE } from '@kontiki/raft/internal';
+import { NO_NODE } from '@kontiki/raft';
 import type { Clock, FileSystem, Logger } from '@kontiki/std';
 import { DataDirError, type DataDirPaths, listIfExists } from '../layout/data-dir.js';
 import { listDatabases } from '../layout/database-dirs.js';

@@ -1,6 +1,6 @@
 import { decodeMemberChange, encodeMemberChange, type MemberChange } from '@kontiki/cluster';
-import type { ConfState, Entry } from '@kontiki/raft';
-import { decodeChange, encodeChange, NO_NODE, stepsOf } from '@kontiki/raft/internal';
+import { type ConfState, type Entry, NO_NODE } from '@kontiki/raft';
+import { decodeChange, encodeChange, stepsOf } from '@kontiki/raft/internal';
 import { DataDirError } from '../layout/data-dir.js';
 import { boundsOf } from './open-log.js';
 import type { RaftLog, RecoveredRaftLog } from './raft-log.js';

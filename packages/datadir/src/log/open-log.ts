@@ -1,6 +1,6 @@
 import { encodeMemberChange } from '@kontiki/cluster';
-import type { Entry, HardState } from '@kontiki/raft';
-import { encodeChange, NO_NODE } from '@kontiki/raft/internal';
+import { type Entry, type HardState, NO_NODE } from '@kontiki/raft';
+import { encodeChange } from '@kontiki/raft/internal';
 import type { FileSystem } from '@kontiki/std';
 import { checkOneHistory, Wal, type WalOptions, type WalRecord } from '@kontiki/wal';
 import { DataDirError } from '../layout/data-dir.js';

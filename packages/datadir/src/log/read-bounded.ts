@@ -2,8 +2,7 @@
  * Reads a log in bounded memory. An earlier release, or a member with a larger budget, may have written far more since
  * its last snapshot than this process can hold beside its index. The database has applied nearly all of that.
  */
-import type { ConfState } from '@kontiki/raft';
-import { NO_NODE } from '@kontiki/raft/internal';
+import { type ConfState, NO_NODE } from '@kontiki/raft';
 import { EMPTY } from '@kontiki/std';
 import type { WalRecord } from '@kontiki/wal';
 import { type RecoveredRaftLog, recoverRaftLog } from './raft-log.js';

@@ -8,8 +8,7 @@ import {
 } from '@kontiki/cluster';
 import type { Backend, BackendContent, Records } from '@kontiki/mvcc';
 import { decodeRevision, HISTORY_TABLE, readMarks } from '@kontiki/mvcc/internal';
-import type { Entry } from '@kontiki/raft';
-import { NO_NODE } from '@kontiki/raft/internal';
+import { type Entry, NO_NODE } from '@kontiki/raft';
 import { toLatin1 } from '@kontiki/std';
 import { OfflineError } from '../errors.js';
 import { SMALL_TABLES, SmallTables } from '../etcd/small-tables.js';
