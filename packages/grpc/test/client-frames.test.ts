@@ -348,7 +348,7 @@ describe('a call that its caller ends', () => {
     expect([add.mock.calls.length, remove.mock.calls.length]).toEqual([1, 0]);
     client.serve(answer(3), answer(5));
     await Promise.all(calls);
-    expect([add.mock.calls.length, remove.mock.calls.length, client.dispatcher.aborts.size]).toEqual([1, 1, 0]);
+    expect([add.mock.calls.length, remove.mock.calls.length]).toEqual([1, 1]);
   });
 
   it('is cancelled with all calls of its signal, or of its channel', async () => {

@@ -1,5 +1,5 @@
+import { addAbortListener, removeAbortListener } from '@kontiki/grpc/internal';
 import { EtcdError } from '../errors.js';
-import { addAbortListener, removeAbortListener } from './abort-listeners.js';
 
 /** The error of a call whose signal has aborted. */
 export function canceled(signal: AbortSignal, details: { endpoint?: string; attempts?: number } = {}): EtcdError {

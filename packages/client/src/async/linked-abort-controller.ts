@@ -1,4 +1,4 @@
-import { addAbortListener, removeAbortListener } from './abort-listeners.js';
+import { addAbortListener, removeAbortListener } from '@kontiki/grpc/internal';
 
 /** An AbortController that follows several signals. Must be unlinked, because they keep a reference to it. */
 export class LinkedAbortController {

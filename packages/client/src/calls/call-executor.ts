@@ -1,7 +1,7 @@
+import { addAbortListener, removeAbortListener } from '@kontiki/grpc/internal';
 import { errors } from '@kontiki/proto';
 import type { Clock, Random } from '@kontiki/std';
 import { type KindsOf, SIGNAL } from '../arguments.js';
-import { addAbortListener, removeAbortListener } from '../async/abort-listeners.js';
 import { canceled, unlessAborted } from '../async/cancellation.js';
 import { withTimeout } from '../async/with-timeout.js';
 import {

@@ -1,5 +1,5 @@
+import { addAbortListener, removeAbortListener } from '@kontiki/grpc/internal';
 import type { Clock } from '@kontiki/std';
-import { addAbortListener, removeAbortListener } from '../async/abort-listeners.js';
 import { toFailure } from '../call-errors.js';
 import type { MessageStream } from '../transport.js';
 import type { EndpointPool, PooledEndpoint } from './endpoint-pool.js';

@@ -1,3 +1,4 @@
+import { addAbortListener, removeAbortListener } from '@kontiki/grpc/internal';
 import { type AsyncClosable, assert } from '@kontiki/std';
 import {
   BYTES,
@@ -14,7 +15,6 @@ import {
   refuseSurplus,
   SIGNAL,
 } from '../arguments.js';
-import { addAbortListener, removeAbortListener } from '../async/abort-listeners.js';
 import { canceled } from '../async/cancellation.js';
 import { interruptible } from '../async/interruptible.js';
 import { TimeLimit } from '../async/time-limit.js';

@@ -1,6 +1,6 @@
+import { addAbortListener, removeAbortListener } from '@kontiki/grpc/internal';
 import { type AsyncClosable, assert, type Clock, Deferred } from '@kontiki/std';
 import { CALLBACK, check, oneOf, refuseSurplus } from '../arguments.js';
-import { addAbortListener, removeAbortListener } from '../async/abort-listeners.js';
 import { canceled } from '../async/cancellation.js';
 import { Fifo } from '../async/fifo.js';
 import { EtcdError } from '../errors.js';

@@ -1,44 +1,32 @@
-/** A call that an AbortSignal can cancel. */
-export interface Abortable {
-  /** Called once. */
-  aborted(): void;
+/*
+ * Thousands of calls may share the signal of a session or of the program. Node warns of more than ten listeners on a
+ * signal, and walks through all of them to add or remove one. So they share a single listener of each signal.
+ */
+
+type Listener = (signal: AbortSignal) => void;
+
+const entries: WeakMap<AbortSignal, { readonly listeners: Set<Listener>; readonly dispatch: () => void }> =
+  new WeakMap();
+
+/** Calls the listener when the signal aborts, but not if it has aborted already. The listener must not throw. */
+export function addAbortListener(signal: AbortSignal | undefined, listener: Listener): void {
+  if (signal === undefined || signal.aborted) return;
+  const entry = entries.get(signal);
+  if (entry !== undefined) return void entry.listeners.add(listener);
+  const listeners = new Set([listener]);
+  const dispatch = (): void => {
+    for (const each of listeners) each(signal);
+    entries.delete(signal);
+  };
+  entries.set(signal, { listeners, dispatch });
+  signal.addEventListener('abort', dispatch, { once: true });
 }
 
-interface Listener {
-  readonly calls: Set<Abortable>;
-  readonly listen: () => void;
-}
-
-/** One listener per signal, however many calls use it; removed with the last call. */
-export class AbortListeners {
-  readonly #listeners = new Map<AbortSignal, Listener>();
-
-  /** Number of signals with a listener. */
-  get size(): number {
-    return this.#listeners.size;
-  }
-
-  /** The signal must not be aborted yet. */
-  add(signal: AbortSignal, call: Abortable): void {
-    const existing = this.#listeners.get(signal);
-    if (existing !== undefined) {
-      existing.calls.add(call);
-      return;
-    }
-    const calls = new Set([call]);
-    const listen = (): void => {
-      this.#listeners.delete(signal);
-      for (const each of calls) each.aborted();
-    };
-    this.#listeners.set(signal, { calls, listen });
-    signal.addEventListener('abort', listen, { once: true });
-  }
-
-  /** Idempotent. */
-  remove(signal: AbortSignal, call: Abortable): void {
-    const existing = this.#listeners.get(signal);
-    if (existing === undefined || !existing.calls.delete(call) || existing.calls.size > 0) return;
-    this.#listeners.delete(signal);
-    signal.removeEventListener('abort', existing.listen);
-  }
+/** Idempotent. */
+export function removeAbortListener(signal: AbortSignal | undefined, listener: Listener): void {
+  if (signal === undefined) return;
+  const entry = entries.get(signal);
+  if (!entry?.listeners.delete(listener) || entry.listeners.size > 0) return;
+  entries.delete(signal);
+  signal.removeEventListener('abort', entry.dispatch);
 }

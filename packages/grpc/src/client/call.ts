@@ -4,7 +4,7 @@ import type { OutgoingStream } from '../messages/data-sender.js';
 import { type MessageOptions, MessageReader } from '../messages/message.js';
 import { type Status, StatusCode } from '../status.js';
 import type { Deadlines, Expiring } from '../timing/deadlines.js';
-import type { Abortable, AbortListeners } from './abort-listeners.js';
+import { addAbortListener, removeAbortListener } from './abort-listeners.js';
 import type { Metadata } from './metadata.js';
 
 export interface CallOptions {
@@ -50,7 +50,6 @@ export interface ClientCallConnection {
 /** Shared by all calls of a channel. */
 export interface CallHost {
   readonly deadlines: Deadlines;
-  readonly aborts: AbortListeners;
   /** Removes a call that has ended before it was sent. */
   removeWaiting(call: ClientCall): void;
   /** Why calls wait for a connection, if that is known. */
@@ -67,7 +66,7 @@ export const EXPIRED: Status = { code: StatusCode.DeadlineExceeded, details: 'co
  *     waiting ──(a connection has room)──▶ attached ──▶ closed: response received, failed or cancelled
  *        └────────────────────────────────────────────▶ closed, unsent
  */
-export abstract class ClientCall implements OutgoingStream, Expiring, Abortable {
+export abstract class ClientCall implements OutgoingStream, Expiring {
   readonly path: string;
   readonly metadata: Metadata | undefined;
   readonly signal: AbortSignal | undefined;
@@ -97,6 +96,7 @@ export abstract class ClientCall implements OutgoingStream, Expiring, Abortable 
   closed = false;
   protected connection: ClientCallConnection | undefined = undefined;
   #reader: MessageReader | undefined = undefined;
+  #onAbort: (() => void) | undefined;
   #receiveWindow: ReceiveWindow | undefined = undefined;
   #firstFrameBytes = 0;
   /** Why the options are invalid, if one of them would be ignored. */
@@ -131,7 +131,7 @@ export abstract class ClientCall implements OutgoingStream, Expiring, Abortable 
     if (this.closed) return;
     this.closed = true;
     if (this.slot >= 0) this.host.deadlines.remove(this);
-    if (this.signal !== undefined) this.host.aborts.remove(this.signal, this);
+    if (this.#onAbort !== undefined) removeAbortListener(this.signal, this.#onAbort);
     this.queue = undefined;
     this.queuedBytes = 0;
     const isTruncated = status.code === StatusCode.Ok && this.midMessage;
@@ -151,8 +151,10 @@ export abstract class ClientCall implements OutgoingStream, Expiring, Abortable 
     this.finish(status, connection === undefined);
   }
 
-  aborted(): void {
-    this.cancelWith(CANCELLED);
+  /** From now on the signal cancels the call. It must not be aborted yet. */
+  followSignal(): void {
+    this.#onAbort = () => this.cancelWith(CANCELLED);
+    addAbortListener(this.signal, this.#onAbort);
   }
 
   expire(): void {

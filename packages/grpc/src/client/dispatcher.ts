@@ -1,7 +1,6 @@
 import { Deferred } from '@kontiki/std';
 import { type Status, StatusCode } from '../status.js';
 import { Deadlines } from '../timing/deadlines.js';
-import { AbortListeners } from './abort-listeners.js';
 import { CANCELLED, type CallHost, type ClientCall, EXPIRED } from './call.js';
 import { GrpcCallError } from './call-error.js';
 import type { ClientConnection } from './connection.js';
@@ -28,7 +27,6 @@ const PATH = /^\/[\x21-\x7e]*$/;
  */
 export class Dispatcher implements CallHost {
   readonly deadlines: Deadlines = new Deadlines();
-  readonly aborts: AbortListeners = new AbortListeners();
   readonly #options: DispatcherOptions;
   readonly #waiting = new Set<ClientCall>();
   #keepalive: KeepaliveOptions;
@@ -49,7 +47,7 @@ export class Dispatcher implements CallHost {
   start(call: ClientCall, nowMs: number): void {
     const rejection = this.#rejection(call, nowMs);
     if (rejection !== undefined) return call.finish(rejection, true);
-    if (call.signal !== undefined) this.aborts.add(call.signal, call);
+    if (call.signal !== undefined) call.followSignal();
     if (call.deadlineMs !== Number.POSITIVE_INFINITY) this.deadlines.add(call, nowMs);
     if (this.#waiting.size === 0 && this.#connection?.hasRoom === true) return this.#connection.start(call, nowMs);
     this.#waiting.add(call);
