@@ -1,6 +1,7 @@
+import type { Parsed } from '@kontiki/daemon/flags';
 import { parseLongDuration } from '@kontiki/daemon/flags';
 import { durationProblem, formatDuration } from '@kontiki/std';
-import { type Parsed, parseBool, parseInt64, parseUint64, toCount } from '../formats/go/integer.js';
+import { parseBool, parseInt64, parseUint64, toCount } from '../formats/go/integer.js';
 import { quote } from '../formats/go/quote.js';
 
 interface FlagOf<Type extends string, Value> {

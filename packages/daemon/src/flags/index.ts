@@ -3,7 +3,7 @@ export { parseBoolean } from './boolean.js';
 export { closestMatch } from './closest-match.js';
 export { parseLongDuration } from './duration.js';
 export { canonicalHost, isHostName } from './host.js';
-export { parseInteger } from './integer.js';
+export { parseInteger, parseMagnitude } from './integer.js';
 export { openProblem } from './open-problem.js';
 export type { Parsed } from './parsed.js';
 export { decodeSecret, readPasswordFile } from './secret.js';

@@ -1,6 +1,6 @@
 import type { Parsed } from './parsed.js';
 
-const FORM = /^([+-]?)(0[xX]_?|0[oO]_?|0[bB]_?|0_?)?([0-9a-fA-F]+(?:_[0-9a-fA-F]+)*)?$/;
+const MAGNITUDE = /^(?:0x(?:_?[\da-f])+|0b(?:_?[01])+|0o?(?:_?[0-7])+|[1-9](?:_?\d)*|0)$/i;
 
 const MIN_INT64 = -(2n ** 63n);
 const MAX_UINT64 = 2n ** 64n - 1n;
@@ -30,17 +30,13 @@ function saturate(value: bigint | undefined): bigint | undefined {
 }
 
 function read(text: string): bigint | undefined {
-  const match = FORM.exec(text);
-  if (match === null) return undefined;
-  const [, sign, prefix = '', digits = ''] = match;
-  // "0" consists of the octal prefix only.
-  if (digits === '') return /^0$/.test(prefix) ? 0n : undefined;
-  const plain = digits.replaceAll('_', '');
-  const base = prefix === '' ? '' : /[xX]/.test(prefix) ? '0x' : /[bB]/.test(prefix) ? '0b' : '0o';
-  const allowed = { '': /^[0-9]+$/, '0x': /^[0-9a-fA-F]+$/, '0o': /^[0-7]+$/, '0b': /^[01]+$/ }[base];
-  if (!allowed.test(plain)) return undefined;
-  const value = BigInt(base + plain);
-  return sign === '-' ? -value : value;
+  const magnitude = parseMagnitude(text.replace(/^[+-]/, ''));
+  return magnitude && text.startsWith('-') ? -magnitude : magnitude;
+}
+
+/** An integer of any size without a sign, in the forms of {@link parseInteger}; `undefined` if the text is none. */
+export function parseMagnitude(text: string): bigint | undefined {
+  return MAGNITUDE.test(text) ? BigInt(text.replaceAll('_', '').replace(/^0(?=\d)/, '0o')) : undefined;
 }
 
 function limits({ min, max }: { readonly min: number; readonly max: number }): string {

@@ -1,10 +1,8 @@
+import { type Parsed, parseBoolean, parseMagnitude } from '@kontiki/daemon/flags';
 import { quote } from './quote.js';
 
 const MAX_INT64 = 2n ** 63n - 1n;
 const MAX_UINT64 = 2n ** 64n - 1n;
-
-/** A number, or why it is none, in the words of Go's `strconv`. */
-export type Parsed<T> = { readonly value: T } | { readonly problem: string };
 
 /** @param base  0: told by a prefix, `0x`, `0o` or `0b` */
 export function parseInt64(text: string, base: 0 | 10 | 16 = 10): Parsed<bigint> {
@@ -29,16 +27,14 @@ export function toCount(value: bigint): number {
 }
 
 export function parseBool(text: string): Parsed<boolean> {
-  if (/^(?:1|t|T|true|TRUE|True)$/.test(text)) return { value: true };
-  return /^(?:0|f|F|false|FALSE|False)$/.test(text) ? { value: false } : invalid('ParseBool', text);
+  const value = parseBoolean(text);
+  return value === undefined ? invalid('ParseBool', text) : { value };
 }
 
 function magnitudeOf(text: string, base: 0 | 10 | 16): bigint | undefined {
   if (base === 10) return /^\d+$/.test(text) ? BigInt(text) : undefined;
   if (base === 16) return /^[\da-f]+$/i.test(text) ? BigInt(`0x${text}`) : undefined;
-  const digits = text.replace(/(?<=[\da-z])_(?=[\da-f])/gi, '');
-  if (/^(?:0x[\da-f]+|0b[01]+|0o[0-7]+|[1-9]\d*|0)$/i.test(digits)) return BigInt(digits.toLowerCase());
-  return /^0[0-7]+$/.test(digits) ? BigInt(`0o${digits.slice(1)}`) : undefined;
+  return parseMagnitude(text);
 }
 
 function invalid(name: string, text: string): { readonly problem: string } {
