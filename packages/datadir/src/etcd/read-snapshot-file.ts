@@ -20,7 +20,8 @@ export async function readMembersHistory(
   return { confState, v2Store: file?.data, entries };
 }
 
-async function readSnapshotFile(fileSystem: FileSystem, path: string): Promise<raft.Snapshot | undefined> {
+/** @returns `undefined` if the file is missing or corrupt */
+export async function readSnapshotFile(fileSystem: FileSystem, path: string): Promise<raft.Snapshot | undefined> {
   if (!(await fileSystem.exists(path))) return undefined;
   const file = await fileSystem.open(path, 'read');
   let bytes: Uint8Array;
@@ -32,7 +33,7 @@ async function readSnapshotFile(fileSystem: FileSystem, path: string): Promise<r
   }
   try {
     const { crc, data } = snap.snapshot.decode(bytes);
-    return crc32c(data) === crc ? raft.Snapshot.decode(data) : undefined;
+    return data.length > 0 && crc32c(data) === crc ? raft.Snapshot.decode(data) : undefined;
   } catch {
     // As corrupt as a file with a wrong checksum.
     return undefined;

@@ -1,8 +1,8 @@
 import { verifyFileBackend } from '@kontiki/mvcc/files';
-import { snap as snapshots } from '@kontiki/proto';
-import { crc32c, type FileSystem } from '@kontiki/std';
+import type { FileSystem } from '@kontiki/std';
 import { EMPTY_DATABASE } from '../database/replay-database.js';
 import { OfflineError } from '../errors.js';
+import { readSnapshotFile } from '../etcd/read-snapshot-file.js';
 import { SmallTables } from '../etcd/small-tables.js';
 import { DataDirError } from '../layout/data-dir.js';
 import { listDatabases } from '../layout/database-dirs.js';
@@ -87,7 +87,7 @@ export async function verifyEtcdDatabase(
 ): Promise<VerifiedDatabase | undefined> {
   for (const name of await fileSystem.list(snap)) {
     const path = `${snap}/${name}`;
-    if (!name.endsWith('.snap') || (await isSnapshotWhole(fileSystem, path))) continue;
+    if (!name.endsWith('.snap') || (await readSnapshotFile(fileSystem, path)) !== undefined) continue;
     findings.damaged(path, `${path} is damaged: its checksum does not match`, REPLACE_LOG);
   }
   const database = await verifyFile(fileSystem, `${snap}/db`, findings);
@@ -138,24 +138,5 @@ async function verifyFile(
     return undefined;
   } finally {
     await file.close();
-  }
-}
-
-/** A `.snap` file has the members, and is small. */
-async function isSnapshotWhole(fileSystem: FileSystem, path: string): Promise<boolean> {
-  const file = await fileSystem.open(path, 'read');
-  let bytes: Uint8Array;
-  try {
-    bytes = new Uint8Array(await file.size());
-    await file.read(bytes, 0);
-  } finally {
-    await file.close();
-  }
-  try {
-    const { crc, data } = snapshots.snapshot.decode(bytes);
-    return data !== undefined && data.length > 0 && crc32c(data) === crc;
-  } catch {
-    // It is no message.
-    return false;
   }
 }
