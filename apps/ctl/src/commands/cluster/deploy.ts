@@ -5,9 +5,8 @@ import { checkFinished } from '../../deploy/folder/progress-files.js';
 import type { DeployOptions } from '../../deploy/plan/model.js';
 import type { Plan } from '../../deploy/plan/steps.js';
 import { runDeployment, servicesToDeploy } from '../../deploy/run/deploy.js';
-import { openSite } from '../../deploy/run/site.js';
 import { badArguments } from '../../process/exit.js';
-import { DRY_RUN_NOTE, openFolderOf, readCheckedFolder, replacementsOf, siteOptionsOf } from './site.js';
+import { DRY_RUN_NOTE, openFolderOf, openSiteOf, readCheckedFolder, replacementsOf } from './site.js';
 
 export const deploy: Run = async (invocation) => {
   const { flags, host } = invocation;
@@ -20,7 +19,7 @@ export const deploy: Run = async (invocation) => {
   const unknown = [...(options.filesOnly ?? []), ...flags.list('start')].find((name) => !names.includes(name));
   if (unknown !== undefined) throw badArguments(`the folder has no ${unknown}: name some of ${names.join(', ')}`);
 
-  await using site = await openSite(host, folder, servicesToDeploy(wanted, options), await siteOptionsOf(flags));
+  await using site = await openSiteOf(invocation, folder, servicesToDeploy(wanted, options), '');
   const plan = await runDeployment(site, wanted, options);
   if (plan.left.length > 0)
     throw new Error(['not everything matches the folder.', ...plan.left.map((each) => `${each}.`)].join('\n'));

@@ -8,15 +8,14 @@ import type { Flags } from '../../command-line/flag.js';
 import { checkFinished, readProgress, removeProgress } from '../../deploy/folder/progress-files.js';
 import type { RecoveryRecord } from '../../deploy/plan/progress.js';
 import { runRecovery } from '../../deploy/run/recover.js';
-import { openSite } from '../../deploy/run/site.js';
 import {
   checkBackupRuns,
   commandLine,
   DRY_RUN_NOTE,
   openFolderOf,
+  openSiteOf,
   readCheckedFolder,
   replacementsOf,
-  siteOptionsOf,
 } from './site.js';
 
 export const recover: Run = async (invocation) => {
@@ -39,7 +38,7 @@ export const recover: Run = async (invocation) => {
   await checkFinished(folder, 'recover');
   await checkAdminExpiry(folder);
   const wanted = await readCheckedFolder(folder);
-  await using site = await openSite(host, folder, wanted.services, await siteOptionsOf(flags, folder.state.ssh?.user));
+  await using site = await openSiteOf(invocation, folder, wanted.services);
   const { record, problems } = await runRecovery(site, wanted, {
     ...options,
     earlier,

@@ -5,12 +5,11 @@ import { wasDropped } from '../../deploy/folder/drop-member.js';
 import { checkFinished } from '../../deploy/folder/progress-files.js';
 import { readWanted, withoutServices } from '../../deploy/folder/wanted.js';
 import { runRemoval } from '../../deploy/run/remove.js';
-import { openSite } from '../../deploy/run/site.js';
 import { membersOf } from '../../deploy/run/survey.js';
-import { DRY_RUN_NOTE, openFolderOf, siteOptionsOf } from './site.js';
+import { DRY_RUN_NOTE, openFolderOf, openSiteOf } from './site.js';
 
 export const remove: Run = async (invocation) => {
-  const { args, flags, host } = invocation;
+  const { args, host } = invocation;
   const name = args[0]!;
   await using folder = await openFolderOf(invocation);
   await checkFinished(folder);
@@ -25,8 +24,7 @@ export const remove: Run = async (invocation) => {
   // If `cluster deploy` does not manage the machines, `ssh` is not used.
   const isDeployed = [DEPLOY_FILE, DEPLOYMENTS_FILE].some((file) => folder.has(file));
   const wanted = isDeployed ? await readWanted(folder) : withoutServices(folder);
-  const options = await siteOptionsOf(flags, folder.state.ssh?.user);
-  await using site = await openSite(host, folder, membersOf(wanted.services), options);
+  await using site = await openSiteOf(invocation, folder, membersOf(wanted.services));
   await runRemoval(site, wanted, name);
   if (site.isDryRun) return host.stdout.write(`${DRY_RUN_NOTE}\n`);
   const update = isDeployed

@@ -11,7 +11,6 @@ import type { RestoreRecord } from '../../deploy/plan/progress.js';
 import { samePointFlags } from '../../deploy/plan/restore-refusals.js';
 import { DISCARDS } from '../../deploy/plan/way-back.js';
 import { runRestore } from '../../deploy/run/restore.js';
-import { openSite } from '../../deploy/run/site.js';
 import { badArguments } from '../../process/exit.js';
 import { openSource, requestOf } from './restore-source.js';
 import {
@@ -19,9 +18,9 @@ import {
   commandLine,
   DRY_RUN_NOTE,
   openFolderOf,
+  openSiteOf,
   readCheckedFolder,
   replacementsOf,
-  siteOptionsOf,
 } from './site.js';
 
 export const restore: Run = async (invocation) => {
@@ -43,7 +42,7 @@ export const restore: Run = async (invocation) => {
   const wanted = await readCheckedFolder(folder);
   const isPointMoving = earlier === undefined && flags.text('at') !== 'latest' && isRelativePoint(flags.text('at'));
   const exactly = (point: string): string[] => wordsFor(invocation, isPointMoving ? point : undefined);
-  await using site = await openSite(host, folder, wanted.services, await siteOptionsOf(flags, folder.state.ssh?.user));
+  await using site = await openSiteOf(invocation, folder, wanted.services);
 
   const { record, problems } = await runRestore(site, wanted, {
     ...{ ...replacements, earlier, request, isPointMoving },

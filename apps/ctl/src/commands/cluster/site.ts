@@ -8,8 +8,8 @@ import { ClusterFolder } from '../../cluster-folder/cluster-folder.js';
 import type { Invocation } from '../../command-line/command.js';
 import type { Flags } from '../../command-line/flag.js';
 import { type FolderContents, readPackage, readWanted } from '../../deploy/folder/wanted.js';
-import type { DeployOptions } from '../../deploy/plan/model.js';
-import type { SiteOptions } from '../../deploy/run/site.js';
+import type { DeployOptions, Service } from '../../deploy/plan/model.js';
+import { openSite, type Site } from '../../deploy/run/site.js';
 import { limitsOf } from '../../session/settings.js';
 import { checkBackupFlags } from './backup-flags.js';
 
@@ -27,15 +27,20 @@ export async function readCheckedFolder(folder: ClusterFolder): Promise<FolderCo
 }
 
 /** @param recordedUser  the SSH user if no flag names one */
-export async function siteOptionsOf(flags: Flags, recordedUser = ''): Promise<SiteOptions> {
-  return {
+export async function openSiteOf(
+  { flags, host }: Invocation,
+  folder: ClusterFolder,
+  services: readonly Service[],
+  recordedUser: string = folder.state.ssh?.user ?? '',
+): Promise<Site> {
+  return openSite(host, folder, services, {
     sshUser: flags.isSet('ssh-user') ? flags.text('ssh-user') : recordedUser,
     waitMs: flags.number('wait'),
     isDryRun: flags.isOn('dry-run'),
     debian: flags.isSet('package') ? await readPackage(flags.text('package')) : undefined,
     timeoutMs: flags.number('command-timeout'),
     limits: limitsOf(flags),
-  };
+  });
 }
 
 export function replacementsOf(flags: Flags): Pick<DeployOptions, 'allowsDowngrade' | 'overwrites'> {
