@@ -9,15 +9,16 @@ import {
   logOutputs,
   logRotation,
   resolveFeatureGates,
+  retentionWarnings,
   type Warning,
   withoutEffect,
 } from '@kontiki/daemon/settings';
 import { tlsVersions } from '@kontiki/daemon/tls';
 import { assert } from '@kontiki/std';
-import { authToken } from './auth-token.js';
+import { authToken, authTokenWarnings } from './auth-token.js';
 import { discoveryOptions } from './discovery.js';
 import type { ServerOptions } from './options.js';
-import { tlsSides, tlsWarnings } from './tls.js';
+import { certificateFlagWarnings, tlsSides, tlsWarnings } from './tls.js';
 
 const DEFAULT_QUOTA_BYTES = 2 * 1024 ** 3;
 const RECOMMENDED_MAX_QUOTA_BYTES = 8 * 1024 ** 3;
@@ -194,8 +195,12 @@ function minLeaseTtlSeconds(electionMs: number, heartbeatMs: number): number {
 }
 
 /** Warnings about valid but risky options. */
-export function configWarnings(options: ServerOptions): readonly Warning[] {
-  const warnings: Warning[] = [];
+export function configWarnings(values: FlagValues, options: ServerOptions): readonly Warning[] {
+  const warnings = [
+    ...certificateFlagWarnings(values),
+    ...retentionWarnings(values),
+    ...authTokenWarnings(values['auth-token']),
+  ];
   const { quotaBackendBytes, maxRequestBytes } = options.limits;
   if (quotaBackendBytes !== undefined && quotaBackendBytes > RECOMMENDED_MAX_QUOTA_BYTES) {
     warnings.push({

@@ -6,18 +6,15 @@ import {
   lacksAdvertisedUrls,
   merge,
   readConfigFile,
-  retentionWarnings,
   type Settings,
   type Warning,
 } from '@kontiki/daemon/settings';
-import { authTokenWarnings } from './auth-token.js';
 import { buildOptions, configWarnings } from './build.js';
 import { readCommandLine } from './command-line.js';
 import { type Environment, readEnvironment } from './environment.js';
 import { helpText, type Runtime, versionText } from './help.js';
 import { findBootstrapConflicts, ignoredProtectionProblem, ignoredRecoveryProblem } from './ignored-settings.js';
 import type { ServerOptions } from './options.js';
-import { certificateFlagWarnings } from './tls.js';
 import { validate } from './validate.js';
 
 export type { Warning } from '@kontiki/daemon/settings';
@@ -159,13 +156,7 @@ function run(
   return {
     kind: 'run',
     options,
-    warnings: [
-      ...warnings,
-      ...certificateFlagWarnings(values),
-      ...retentionWarnings(values),
-      ...authTokenWarnings(values['auth-token']),
-      ...configWarnings(options),
-    ],
+    warnings: [...warnings, ...configWarnings(values, options)],
     hasDefaultLog: !given.has('log-format') && !given.has('log-outputs'),
   };
 }

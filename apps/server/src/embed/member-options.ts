@@ -7,15 +7,12 @@ import {
   type FlagValues,
   kebabCase,
   merge,
-  retentionWarnings,
   type Settings,
   type Warning,
 } from '@kontiki/daemon/settings';
 import type { Logger } from '@kontiki/std';
-import { authTokenWarnings } from '../config/auth-token.js';
 import { buildOptions, configWarnings } from '../config/build.js';
 import type { ServerOptions } from '../config/options.js';
-import { certificateFlagWarnings } from '../config/tls.js';
 import { validate } from '../config/validate.js';
 
 type CamelCase<Name extends string> = Name extends `${infer First}-${infer Rest}`
@@ -80,13 +77,7 @@ export function parseMemberOptions(given: MemberOptions): {
   const options = buildOptions(values, merged.value.given);
   return {
     options,
-    warnings: [
-      ...warnings,
-      ...certificateFlagWarnings(values),
-      ...retentionWarnings(values),
-      ...authTokenWarnings(values['auth-token']),
-      ...configWarnings(options),
-    ],
+    warnings: [...warnings, ...configWarnings(values, options)],
   };
 }
 

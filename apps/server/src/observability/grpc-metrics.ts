@@ -1,26 +1,9 @@
 import type { MetricFamily } from '@kontiki/daemon/metrics';
+import { errors } from '@kontiki/proto';
 import { assert, type Counter, type Histogram, noopHistogram } from '@kontiki/std';
 
 /** Label values by status code. */
-const GRPC_CODES: readonly string[] = [
-  'OK',
-  'Canceled',
-  'Unknown',
-  'InvalidArgument',
-  'DeadlineExceeded',
-  'NotFound',
-  'AlreadyExists',
-  'PermissionDenied',
-  'ResourceExhausted',
-  'FailedPrecondition',
-  'Aborted',
-  'OutOfRange',
-  'Unimplemented',
-  'Internal',
-  'Unavailable',
-  'DataLoss',
-  'Unauthenticated',
-];
+const GRPC_CODES: readonly string[] = Object.keys(errors.GrpcCode);
 
 /** Metrics of one method. Look them up once, not for every call. */
 export interface MethodMetrics {

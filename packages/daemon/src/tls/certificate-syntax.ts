@@ -1,9 +1,9 @@
 import { isUtf8 } from 'node:buffer';
 import type { X509Certificate } from 'node:crypto';
+import { toLatin1 } from '@kontiki/std';
 import { type Element, Tag } from './der.js';
 import { DerCursor, demand } from './der-cursor.js';
 import { checkExtensions } from './extension-syntax.js';
-import { latin1 } from './general-names.js';
 
 const Field = { Version: 0xa0, IssuerId: 0x81, SubjectId: 0x82, Extensions: 0xa3 } as const;
 const Text = { Numeric: 0x12, Printable: 0x13, Teletex: 0x14, Ascii: 0x16, Bmp: 0x1e } as const;
@@ -54,9 +54,9 @@ function isText({ tag, contents }: Element): boolean {
     case Tag.Utf8String:
       return isUtf8(contents);
     case Text.Printable:
-      return /^[a-z\d &'()*+,./:=?-]*$/i.test(latin1(contents));
+      return /^[a-z\d &'()*+,./:=?-]*$/i.test(toLatin1(contents));
     case Text.Numeric:
-      return /^[\d ]*$/.test(latin1(contents));
+      return /^[\d ]*$/.test(toLatin1(contents));
     case Text.Ascii:
       return contents.every((byte) => byte < 0x80);
     case Text.Bmp:
@@ -71,7 +71,7 @@ function isText({ tag, contents }: Element): boolean {
 
 /** @param printed  by OpenSSL, which checks the calendar */
 function isTime({ tag, contents }: Element, printed: string): boolean {
-  const digits = /^(\d+)(?:Z|[+-](?!0000)\d{4})$/.exec(latin1(contents))?.[1]?.length;
+  const digits = /^(\d+)(?:Z|[+-](?!0000)\d{4})$/.exec(toLatin1(contents))?.[1]?.length;
   const hasLength = tag === Tag.UtcTime ? digits === 10 || digits === 12 : tag === Tag.GeneralizedTime && digits === 14;
   return hasLength && /\d/.test(printed);
 }

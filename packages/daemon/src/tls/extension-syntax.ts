@@ -1,7 +1,8 @@
 import { isIP } from 'node:net';
+import { toLatin1 } from '@kontiki/std';
 import { type Element, Tag } from './der.js';
 import { DerCursor, demand } from './der-cursor.js';
-import { Form, hasKnownForm, hostOfUri, isDomain, latin1, parseMailbox } from './general-names.js';
+import { Form, hasKnownForm, hostOfUri, isDomain, parseMailbox } from './general-names.js';
 
 /** Tags of the optional fields `[0]` and `[1]`, with elements inside or with a plain value. */
 const Field = { First: 0xa0, Second: 0xa1, FirstPlain: 0x80, SecondPlain: 0x81 } as const;
@@ -57,7 +58,7 @@ const SYNTAXES: Readonly<Record<string, Syntax>> = {
     check(value) {
       const ids = [...value.enter().each()].map((policy) => {
         new DerCursor(policy.bytes).objectId(Number.POSITIVE_INFINITY);
-        return latin1(policy.next().contents);
+        return toLatin1(policy.next().contents);
       });
       demand(new Set(ids).size === ids.length, 'duplicate policy');
     },
@@ -112,7 +113,7 @@ function isName(name: Element): boolean {
   const { tag, contents } = name;
   if (!hasKnownForm(name)) return true;
   if (tag === Form.Address) return contents.length === 4 || contents.length === 16;
-  return contents.every((byte) => byte < 0x80) && (tag !== Form.Uri || hostOfUri(latin1(contents)) !== undefined);
+  return contents.every((byte) => byte < 0x80) && (tag !== Form.Uri || hostOfUri(toLatin1(contents)) !== undefined);
 }
 
 function isConstraint(base: Element): boolean {
@@ -123,7 +124,7 @@ function isConstraint(base: Element): boolean {
     const mask = [...contents.subarray(contents.length / 2)].map((byte) => byte.toString(2).padStart(8, '0'));
     return !mask.join('').includes('01');
   }
-  const text = latin1(contents);
+  const text = toLatin1(contents);
   if (tag === Form.Email && text.includes('@')) return isName(base) && parseMailbox(text) !== undefined;
   return isDomain(text.replace(/^\.(?=.)/, '')) && (tag !== Form.Uri || isIP(text) === 0);
 }

@@ -8,10 +8,6 @@ export function hasKnownForm({ tag }: { readonly tag: number }): boolean {
   return tag === Form.Email || tag === Form.Dns || tag === Form.Uri || tag === Form.Address;
 }
 
-export function latin1(bytes: Uint8Array): string {
-  return Buffer.from(bytes).toString('latin1');
-}
-
 /** Whether it is empty, or consists of labels of visible ASCII characters. */
 export function isDomain(text: string): boolean {
   return text === '' || text.split('.').every((label) => /^[!-~]+$/.test(label));

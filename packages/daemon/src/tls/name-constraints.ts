@@ -1,7 +1,8 @@
 import { isIP } from 'node:net';
+import { toLatin1 } from '@kontiki/std';
 import type { CertificateFields } from './certificate-fields.js';
 import { type Element, readDer } from './der.js';
-import { Form, hostOfUri, isDomain, latin1, parseMailbox } from './general-names.js';
+import { Form, hostOfUri, isDomain, parseMailbox } from './general-names.js';
 
 /** The beginning of an IPv4 address in IPv6 form. */
 const MAPPED_PREFIX = Buffer.from('00000000000000000000ffff', 'hex');
@@ -39,11 +40,11 @@ export function allowsNames(
 function passesEtcdChecks({ tag, contents }: Element, permitted: readonly Element[]): boolean {
   switch (tag) {
     case Form.Dns:
-      return isDomain(latin1(contents));
+      return isDomain(toLatin1(contents));
     case Form.Email:
-      return parseMailbox(latin1(contents)) !== undefined;
+      return parseMailbox(toLatin1(contents)) !== undefined;
     case Form.Uri: {
-      const hostAndPort = hostOfUri(latin1(contents)) ?? '';
+      const hostAndPort = hostOfUri(toLatin1(contents)) ?? '';
       const host = hostAndPort.replace(/:\d*$/, '');
       return hostAndPort !== '' && isDomain(host) && !host.includes(':') && isIP(host) === 0;
     }
@@ -92,10 +93,10 @@ function isWithin({ tag, contents }: Element, base: Uint8Array, isExclusion: boo
     case Form.Dns:
       return matches(name);
     case Form.Email: {
-      const mailbox = parseMailbox(latin1(contents));
+      const mailbox = parseMailbox(toLatin1(contents));
       if (mailbox === undefined || mailbox.domain.includes('@')) return undefined;
       if (!constraint.includes('@')) return matches(mailbox.domain);
-      const other = parseMailbox(latin1(base));
+      const other = parseMailbox(toLatin1(base));
       return mailbox.local === other?.local && mailbox.domain === other.domain;
     }
     case Form.Uri: {
@@ -133,5 +134,5 @@ function partsOf(name: Uint8Array): readonly string[] {
 }
 
 function textOf(bytes: Uint8Array): string {
-  return latin1(bytes).toLowerCase();
+  return toLatin1(bytes).toLowerCase();
 }

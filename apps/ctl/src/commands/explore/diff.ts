@@ -1,8 +1,9 @@
 import type { kv } from '@kontiki/proto';
+import { toLatin1 } from '@kontiki/std';
 import type { Run } from '../../command-line/command.js';
 import { parseInt64, toCount } from '../../formats/go/integer.js';
 import { quote } from '../../formats/go/quote.js';
-import { asBuffer, toBytes } from '../../formats/text.js';
+import { toBytes } from '../../formats/text.js';
 import { valueLines } from '../../printers/value-lines.js';
 import { badArguments } from '../../process/exit.js';
 import { writeStored } from '../../process/write-stored.js';
@@ -28,8 +29,8 @@ export const diff: Run = async (invocation) => {
       for await (const [before, after] of merge(keysAt(from), keysAt(to))) {
         if (before?.modRevision === after?.modRevision) continue;
         const sign = before === undefined ? '+' : after === undefined ? '-' : '~';
-        const key = latin1((before ?? after)!.key);
-        const [old, now] = [before, after].map((pair) => pair && latin1(pair.value));
+        const key = toLatin1((before ?? after)!.key);
+        const [old, now] = [before, after].map((pair) => pair && toLatin1(pair.value));
         const lines = valueLines({ key, before: old, after: now }, flags.isOn('show-secrets'));
         writeStored(host.stdout, Buffer.from(`${sign} ${key}\n${lines.join('\n')}\n`, 'latin1'));
       }
@@ -37,7 +38,3 @@ export const diff: Run = async (invocation) => {
     await print().catch((error: CallError) => exitWith()(error));
   });
 };
-
-function latin1(bytes: Uint8Array): string {
-  return asBuffer(bytes).toString('latin1');
-}
