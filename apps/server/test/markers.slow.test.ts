@@ -32,7 +32,6 @@ async function start(dataDir: string, logger: Logger): Promise<void> {
 const COMMANDS: Readonly<Record<string, (directory: string, logger: Logger) => Promise<unknown>>> = {
   start,
   repair: (dataDirectory, logger) => offline.repair({ dataDirectory, logger }),
-  rollback: (dataDirectory, logger) => offline.rollBack({ dataDirectory, logger, format: 1 }),
   export: (from, logger) => offline.exportEtcdDirectory({ from, logger, to: `${from}.out` }),
   defrag: (dataDirectory, logger) => offline.defragment({ dataDirectory, logger }),
   migrate: (dataDirectory, logger) => offline.migrate({ dataDirectory, logger, targetVersion: '3.7' }),

@@ -1,7 +1,6 @@
 /** A member that has proof that its data is lost: its later starts, and each remedy that it prints. */
 import { dataDirPaths } from '@kontiki/datadir';
-import { rollBackFiles, verifyFiles } from '@kontiki/datadir/testing';
-import { noopLogger } from '@kontiki/std';
+import { verifyFiles } from '@kontiki/datadir/testing';
 import { MemoryFileSystem } from '@kontiki/std/testing';
 import { type Machine, SimulatedCluster } from '@kontiki-tools/sim';
 import { expect, it, onTestFinished, vi } from 'vitest';
@@ -179,13 +178,11 @@ it('--force-new-cluster changes nothing until the mark is deleted, even if a cra
   await cluster.until('a new cluster', () => cluster.leader === follower && follower.running.store.size >= 29);
 });
 
-it('verify reports the mark, and rollback refuses it', async () => {
-  const { cluster, follower } = await rolledBack();
+it('verify reports the mark', async () => {
+  const { follower } = await rolledBack();
   const paths = dataDirPaths('/data', undefined);
   const { findings } = await verifyFiles(follower.disk, paths, {});
   expect(findings).toContainEqual(expect.objectContaining({ path: MARK, severity: 'damaged' }));
-  const dependencies = { fileSystem: follower.disk, clock: cluster.time.clock, logger: noopLogger };
-  await expect(rollBackFiles(paths, 2, dependencies)).rejects.toThrow(MARK);
 });
 
 it('a member that cannot write the mark stops too, and says so', async () => {

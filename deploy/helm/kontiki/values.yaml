@@ -95,8 +95,6 @@ restore:
     caSecret: ""
     serviceAccount: ""
     metadataService: false
-  # An alias of `restore.s3.credentialsSecret`. Set only one of them.
-  credentialsSecret: ""
   # Additional flags for `kontikictl backup restore` or `snapshot restore` without the leading dashes. For example, `at`
   # selects a revision or a time instead of the latest state.
   flags: {}

@@ -110,7 +110,7 @@ function* uncheckedOf({ members, running, hasList }: Cluster): Iterable<string> 
     [
       'Unsafe settings, refused peers, the memory estimate and the history size',
       running.filter(({ server }) => server.report === undefined),
-      'no self-report was received, and etcd and Kontiki up to 0.2.0 have none',
+      'no self-report was received, and etcd has none',
     ],
     [
       'Unsafe settings and the history size',
@@ -119,8 +119,7 @@ function* uncheckedOf({ members, running, hasList }: Cluster): Iterable<string> 
     ],
     [
       'The warnings and differing settings',
-      // Release 0.3.0 reports neither identity conflicts nor warnings.
-      running.filter(({ server: { report } }) => report?.identityConflicts && !report.warnings && !report.peerErrors),
+      running.filter(({ server: { report } }) => report && !report.warnings && !report.peerErrors),
       'they need the role root, and a password is sent only to members that are named in --endpoints',
     ],
     [

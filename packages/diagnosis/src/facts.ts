@@ -72,7 +72,7 @@ export interface ServerFacts extends Optional<RaftFacts & StoreFacts & ProcessFa
   readonly trouble: readonly string[];
 }
 
-/** What a Kontiki member after 0.2.0 says about itself. */
+/** What a Kontiki member says about itself. */
 export interface SelfReport extends Optional<RootReport> {
   readonly id: string;
   readonly keys?: number;

@@ -82,9 +82,7 @@ export class SnapshotReceiver {
   ): Promise<HttpResponse> {
     const { limits, events, logger, metrics } = this.#context;
     let received: ReceivedSnapshot;
-    let header: Uint8Array | undefined;
     try {
-      header = parseHash(request.headers[HASH_HEADER.toLowerCase()]);
       received = await readHead(request, limits.snapshotHeadBytes);
     } catch (error) {
       return this.#fail(400, `failed to decode raft message (${messageOf(error)})`, remote);
@@ -98,7 +96,7 @@ export class SnapshotReceiver {
     };
     logger.info('receiving database snapshot', about);
     const counted = countBytes(contents, watchdog);
-    const sha256 = (): Uint8Array | undefined => header ?? parseHash(request.trailers[HASH_HEADER.toLowerCase()]);
+    const sha256 = (): Uint8Array | undefined => parseHash(request.trailers[HASH_HEADER.toLowerCase()]);
     let data: Uint8Array;
     try {
       data = await (files?.receive(message, counted.chunks) ??

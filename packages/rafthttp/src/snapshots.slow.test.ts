@@ -13,7 +13,6 @@ import type { OutgoingSnapshot, SnapshotPort } from './context.js';
 import { connected, introduce, LoopbackMember } from './testing/loopback.js';
 import { Wire } from './testing/wire.js';
 import type { PeerTransportOptions } from './transport.js';
-import { encodeHead, HASH_HEADER } from './wire/snapshot-stream.js';
 
 const running: { stop(): Promise<void> }[] = [];
 afterEach(async () => {
@@ -291,27 +290,6 @@ it('is not passed to raft if the store accepts it before its end', async () => {
     receive: async () => Uint8Array.of(1),
   };
   await failing(new Source(new Uint8Array(1000)), hasty);
-});
-
-it('is checked against the hash in the header, where older releases send it', async () => {
-  const sink = new Sink();
-  const two = await start(2n, { snapshots: sink });
-  const post = async (hash: Uint8Array): Promise<number> => {
-    const response = await fetch(`${two.url}/raft/snapshot`, {
-      method: 'POST',
-      headers: {
-        'X-Server-Version': '3.6.14',
-        'X-Min-Cluster-Version': '3.0.0',
-        'X-Etcd-Cluster-ID': 'c1',
-        [HASH_HEADER]: Buffer.from(hash).toString('hex'),
-      },
-      body: Buffer.concat([encodeHead(message, new Uint8Array(0)), file]),
-    });
-    return response.status;
-  };
-  expect(await post(sha256(file.subarray(1)))).toBe(500);
-  expect(await post(sha256(file))).toBe(204);
-  expect([sink.stored.length, sink.failures]).toEqual([1, 1]);
 });
 
 it('that the peer rejects is logged with its reason', async () => {

@@ -12,7 +12,7 @@ import type { Settings } from './settings.js';
 const { path, requestType } = kontiki.ClientsDefinition.methods.list;
 /** The report names the members that do not answer, so nothing is logged. */
 const SILENT = new Log({ write: () => {} });
-const UNKNOWN_TO_SERVER = 'this server cannot list its clients: etcd and earlier releases of Kontiki lack the call';
+const UNKNOWN_TO_SERVER = 'this server cannot list its clients: etcd lacks the call';
 
 type Members = NonNullable<ClientsPage['members']>;
 

@@ -65,22 +65,6 @@ describe.skipIf(findKontiki() === undefined)('a stopped member whose log is not 
     expect(stdout).toContain('strconv.ParseInt: parsing "x": invalid syntax');
   });
 
-  it('rollback refuses a running member, an unknown format and a foreign log, and converts a killed member', async () => {
-    const rollback = (format: number, name = 'default'): SpawnSyncReturns<string> =>
-      run('rollback', '--data-dir=data', '--wal-dir=log', `--to-format=${format}`, `--name=${name}`);
-    await member.startAgain();
-    expect(rollback(1)).toMatchObject({ status: 1, stderr: expect.stringContaining('stop the server first') });
-    await member.kill();
-    expect(rollback(3)).toMatchObject({ status: 1, stderr: expect.stringContaining('there is no format 3') });
-    expect(rollback(1, '')).toMatchObject({ status: 1, stderr: expect.stringContaining('--name') });
-    expect(rollback(1, 'other')).toMatchObject({ status: 1, stderr: expect.stringContaining('belongs to member') });
-    expect(readdirSync(join(member.directory, 'data/member/snap'))).not.toContain('db');
-    expect(rollback(1)).toMatchObject({ status: 0, stdout: expect.stringContaining('has format 1') });
-    expect(readdirSync(join(member.directory, 'data/member/snap'))).toContain('db');
-    await member.startAgain();
-    await member.stop();
-  });
-
   it('verify exits with 0 only if all is sound, and names a damaged file', () => {
     expect(run('verify', 'data')).toMatchObject({ status: 1, stdout: expect.stringContaining('--wal-dir') });
     expect(run('verify', 'data/', '--wal-dir=log/')).toMatchObject({

@@ -6,7 +6,6 @@ import { promisify } from 'node:util';
 import {
   Cluster,
   type ClusterMember,
-  findEarlierKontiki,
   findEtcdctl,
   findEtcdOf,
   findKontiki,
@@ -19,7 +18,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { encode, type Message } from './mixed-writes/encodings.js';
 import { stateOf } from './mixed-writes/member-state.js';
 
-const [earlier, etcd, etcdctl] = [findEarlierKontiki('0.5.0'), findEtcdOf('3.5'), findEtcdctl()];
+const [etcd, etcdctl] = [findEtcdOf('3.5'), findEtcdctl()];
 const pages = ['docs/guides/move-in-from-etcd.md', 'ADVISORIES.md'].map((path) =>
   readFileSync(join(repositoryRoot, path), 'utf8'),
 );
@@ -28,9 +27,10 @@ const blockWith = (text: string): string =>
     .join('')
     .split(/```\w*\n/)
     .find((block) => block.includes(text))!;
+const [MSG_PROP, DELETE_RANGE] = [2, 5];
 const bytes = (text: string): Uint8Array => Buffer.from(text);
 
-describe.skipIf([earlier, etcd, etcdctl, findKontiki()].includes(undefined))('Kontiki 0.5.0 beside etcd 3.5', () => {
+describe.skipIf([etcd, etcdctl, findKontiki()].includes(undefined))('Kontiki beside etcd 3.5', () => {
   let cluster: Cluster;
 
   beforeAll(async () => {
@@ -40,7 +40,7 @@ describe.skipIf([earlier, etcd, etcdctl, findKontiki()].includes(undefined))('Ko
       etcd,
       isDirect: true,
       flags: ['--bcrypt-cost=4', '--strict-reconfig-check=false'],
-      settingsOf: (index) => (index === 0 ? { kind: 'kontiki', kontiki: earlier! } : {}),
+      settingsOf: (index) => (index === 0 ? { kind: 'kontiki' } : {}),
     });
   });
 
@@ -97,18 +97,40 @@ describe.skipIf([earlier, etcd, etcdctl, findKontiki()].includes(undefined))('Ko
     return added;
   }
 
-  it('a member that is stuck on an entry of etcd starts after the upgrade', async () => {
+  /** Forwards a request to the leader as it is, in the name of m1. A member of Kontiki would encode it anew. */
+  async function forward(request: Message): Promise<void> {
+    const [from, leader] = [member('m1'), await cluster.waitForLeader()];
+    const { clusterId } = (await ok(leader.client.maintenance.status({}))).header!;
+    const data = encode([...request, [100, [[1, 1]]]], (limit) => Number(limit === 2)).toString('latin1');
+    const proposal: Message = [
+      [1, MSG_PROP],
+      [2, leader.id!],
+      [3, from.id!],
+      [7, [[4, data]]],
+    ];
+    const headers = {
+      'X-Etcd-Cluster-ID': clusterId.toString(16),
+      'X-Server-Version': '3.5.0',
+      'X-Min-Cluster-Version': '3.0.0',
+    };
+    const response = await fetch(`${leader.peerUrl}/raft`, { method: 'POST', headers, body: encode(proposal) });
+    expect(response.status).toBe(204);
+  }
+
+  it('a member applies the entries of etcd that stopped 0.5.0', async () => {
     await lead('m2');
-    // The delete below then changes only the etcd members, so that they also have a higher revision.
     for (const key of 'acd') await ok(member('m1').client.kv.put({ key: bytes(key) }));
-    await ok(member('m1').client.auth.userAdd({ name: 'ann', password: 'secret' }));
-    await ok(member('m1').client.auth.userChangePassword({ name: 'ann', password: '' }));
-    expect(
-      await send('m1', 'KV/DeleteRange', [
-        [1, 'b'],
-        [2, ''],
-      ]),
-    ).toMatchObject({ code: 0 });
+    await ok(member('m2').client.auth.userAdd({ name: 'ann', password: 'secret' }));
+    // A delete with an empty range end changes only the etcd members, so that they also have a higher revision.
+    await forward([
+      [
+        DELETE_RANGE,
+        [
+          [1, 'b'],
+          [2, ''],
+        ],
+      ],
+    ]);
     await send('m2', 'Auth/UserChangePassword', [
       [1, 'ann'],
       [3, 'not base64!'],
@@ -117,12 +139,13 @@ describe.skipIf([earlier, etcd, etcdctl, findKontiki()].includes(undefined))('Ko
       [1, 'j\xf6rg'],
       [2, 'secret'],
     ]);
-    await until(() => member('m1').crash !== undefined);
-    await restart('m1', { kind: 'kontiki' });
     const [own, other] = [await stateOf(member('m1').client), await stateOf(member('m2').client)];
     expect(Object.keys(own.users)).toEqual(['ann', 'j\xf6rg']);
     expect(own).toMatchObject({ users: other.users, authRevision: other.authRevision });
-    expect(await send('m2', 'Auth/UserDelete', [[1, 'j\xf6rg']])).toMatchObject({ code: 0 });
+    for (const name of ['ann', 'j\xf6rg'])
+      expect(await send('m2', 'Auth/UserDelete', [[1, name]])).toMatchObject({ code: 0 });
+    // etcd still stores the hash of an empty password.
+    await ok(member('m2').client.auth.userAdd({ name: 'ann', password: '' }));
   });
 
   it('the comparison finds a permission that only etcd has kept, and revoking it is the repair', async () => {

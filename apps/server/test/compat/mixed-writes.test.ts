@@ -25,7 +25,7 @@ const etcdOf = (release: '3.5' | '3.6' | '3.7') => {
   const etcd = findEtcdOf(release);
   return { name: `etcd ${release}`, settings: etcd === undefined ? undefined : ({ kind: 'etcd', etcd } as const) };
 };
-const kontiki = findEarlierKontiki('0.6.0');
+const kontiki = findEarlierKontiki();
 const OTHERS: readonly { name: string; settings: MemberSettings | undefined }[] = [
   etcdOf('3.5'),
   ...(IS_THOROUGH ? [etcdOf('3.6')] : []),

@@ -1,14 +1,12 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setTimeout } from 'node:timers/promises';
 import {
   Client,
   findEarlierKontiki,
   findEtcdOf,
   freePorts,
   ok,
-  repositoryRoot,
   type ServerOptions,
   ServerProcess,
 } from '@kontiki-tools/harness';
@@ -16,7 +14,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 
 const etcd36 = findEtcdOf('3.6');
 const etcd37 = findEtcdOf('3.7');
-const earlier = findEarlierKontiki('0.5.0');
+const earlier = findEarlierKontiki();
 
 /** One member whose program changes; ports and data stay. */
 interface RollingMember {
@@ -120,12 +118,10 @@ async function check(acknowledged: ReadonlySet<string>): Promise<void> {
   }
 }
 
-async function versionsOf({ server }: RollingMember): Promise<Record<'etcdcluster' | 'kontiki', string>> {
-  const response = await fetch(`${server.clientUrl}/version`);
-  return (await response.json()) as Record<'etcdcluster' | 'kontiki', string>;
+async function clusterVersion(): Promise<string> {
+  const response = await fetch(`${members[0]!.server.clientUrl}/version`);
+  return ((await response.json()) as { etcdcluster: string }).etcdcluster;
 }
-
-const clusterVersion = async (): Promise<string> => (await versionsOf(members[0]!)).etcdcluster;
 
 it.skipIf(etcd36 === undefined || etcd37 === undefined)(
   'a cluster with Kontiki goes from etcd 3.6 to 3.7 and back under load, and loses nothing',
@@ -167,75 +163,20 @@ it.skipIf(etcd36 === undefined || etcd37 === undefined)(
   },
 );
 
-/** Gives the settings to the first member as flags, to the second in its file, and to the third as variables. */
-function withSettings(index: number, settings: Readonly<Record<string, string>>): ServerOptions {
-  const entries = Object.entries(settings);
-  if (index === 0) return { kind: 'kontiki', flags: entries.map(([name, value]) => `--${name}=${value}`) };
-  if (index === 2) {
-    const variables = entries.map(([name, value]) => [`KONTIKI_${name.toUpperCase().replaceAll('-', '_')}`, value]);
-    return { kind: 'kontiki', env: Object.fromEntries(variables) };
-  }
-  const { clientUrl, peerUrl, dataDirectory } = members[index]!.server;
-  const own = {
-    name: `m${index}`,
-    'data-dir': dataDirectory,
-    'listen-client-urls': clientUrl,
-    'advertise-client-urls': clientUrl,
-    'listen-peer-urls': peerUrl,
-    'initial-advertise-peer-urls': peerUrl,
-  };
-  const file = join(root, 'config.yml');
-  writeFileSync(
-    file,
-    Object.entries({ ...own, ...settings })
-      .map(([name, value]) => `${name}: ${value}\n`)
-      .join(''),
-  );
-  return { kind: 'kontiki', flags: [`--config-file=${file}`] };
-}
-
 it.skipIf(earlier === undefined)(
-  'a cluster of 0.5.0 is upgraded with the setting for history and rolled back under load, and loses no write',
+  'a cluster of 0.6.0 is upgraded and rolled back under load, and loses no write',
   async () => {
-    const guide = readFileSync(join(repositoryRoot, 'docs/guides/upgrade.md'), 'utf8');
-    const [, toRemove] = /## Roll back.*?Remove `([a-z-]+)`\W* from command lines/s.exec(guide)!;
-    const retention = { 'auto-compaction-retention': '1s' };
-    const withHistory = { ...retention, 'auto-compaction-min-bytes': '64MiB' };
-    const old = (program: ServerOptions): ServerOptions => ({ ...program, kontiki: earlier! });
-    const releases = async () => (await Promise.all(members.map(versionsOf))).map(({ kontiki }) => kontiki);
-    await startCluster(Array(3).fill(old(withSettings(0, retention))));
+    const old: ServerOptions = { kind: 'kontiki', kontiki: earlier! };
+    await startCluster([old, old, old]);
     const { acknowledged, ended } = write();
-    const replace = async (index: number, program: ServerOptions): Promise<void> => {
-      await members[index]!.replace(program);
-      const count = acknowledged.size;
-      await expect.poll(() => acknowledged.size, { timeout: 30_000 }).toBeGreaterThan(count + 150);
-      await check(acknowledged);
-    };
-    const read = async (revision: number) => {
-      const client = new Client(members[0]!.server.endpoint);
-      return client.kv.range({ key: bytes('any'), revision }).finally(() => client.close());
-    };
-
-    for (const i of members.keys()) await replace(i, withSettings(i, withHistory));
-    expect(await releases()).not.toContain('0.5.0');
-    const { revision } = (await ok(read(0))).header!;
-    // Several times the retention, after which 0.5.0 would have compacted that revision.
-    await setTimeout(4000);
-    expect(await read(revision)).toMatchObject({ ok: true });
-
-    await expect(members[0]!.replace(old(withSettings(0, withHistory)))).rejects.toThrow(toRemove);
-    const remaining = Object.entries(withHistory).filter(([name]) => name !== toRemove);
-    await replace(0, old(withSettings(0, Object.fromEntries(remaining))));
-    for (const i of [1, 2]) {
-      const logged = members[i]!.server.log(Number.MAX_SAFE_INTEGER).length;
-      await replace(i, old(withSettings(i, withHistory)));
-      const log = members[i]!.server.log(Number.MAX_SAFE_INTEGER).slice(logged);
-      expect(log).toMatch(/"warn".*auto.compaction.min.bytes/i);
+    for (const program of [{ kind: 'kontiki' } as const, old]) {
+      for (const member of members) {
+        await member.replace(program);
+        const count = acknowledged.size;
+        await expect.poll(() => acknowledged.size, { timeout: 30_000 }).toBeGreaterThan(count + 150);
+        await check(acknowledged);
+      }
     }
-    expect(await releases()).toEqual(Array(3).fill('0.5.0'));
-    await expect
-      .poll(() => read(revision), { timeout: 30_000 })
-      .toMatchObject({ details: expect.stringContaining('compacted') });
     isWriting = false;
     await ended;
     await check(acknowledged);

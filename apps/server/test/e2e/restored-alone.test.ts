@@ -140,7 +140,7 @@ it('empty members refuse clients while a member that was restored alone is at th
 });
 
 it('a directory that release 0.6.0 has run serves beside the others', async ({ skip }) => {
-  const kontiki = findEarlierKontiki('0.6.0');
+  const kontiki = findEarlierKontiki();
   skip(kontiki === undefined);
   const { first, others, createAt } = await createMembers();
   await startAll(others);

@@ -22,11 +22,12 @@
 {{- if and .backup .snapshot }}
 {{- fail "restore.backup and restore.snapshot are two sources for the first data: set one of them" }}
 {{- end }}
-{{- if and (not (or .backup .snapshot)) (or .claim .identitySecret .credentialsSecret .flags (.s3 | default dict | values | compact)) }}
+{{- if and (not (or .backup .snapshot)) (or .claim .identitySecret .flags (.s3 | default dict | values | compact)) }}
 {{- fail "the values of restore need restore.backup or restore.snapshot: without a source the cluster would begin empty" }}
 {{- end }}
-{{- if and .credentialsSecret (.s3).credentialsSecret }}
-{{- fail "restore.credentialsSecret and restore.s3.credentialsSecret are the same setting: set one of them" }}
+{{- /* The schema still admits it, because `helm upgrade --reuse-values` brings its empty default. */}}
+{{- if .credentialsSecret }}
+{{- fail "restore.credentialsSecret is no longer read: move its value to restore.s3.credentialsSecret, and empty it" }}
 {{- end }}
 {{- if and (or .backup .snapshot) $.Release.IsInstall $.Values.persistence.enabled }}
 {{- $kept := list }}
@@ -47,22 +48,17 @@
 {{- /* Empty before the installation, and for `helm template`, which asks no cluster. */}}
 {{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (include "kontiki.name" .) }}
 
-{{- /* Not its replicas, which `kubectl scale` may have set to 0 for a while. Earlier charts have only --initial-cluster. */}}
+{{- /* Not its replicas, which `kubectl scale` may have set to 0 for a while. */}}
 {{- $args := (first .spec.template.spec.containers).args }}
-{{- $annotated := dig "annotations" "kontiki/members" "" .metadata }}
-{{- $members := int $annotated }}
+{{- $members := dig "annotations" "kontiki/members" "" .metadata | int }}
 {{- $url := "" }}
 {{- range $args }}
-{{- if and (not $members) (hasPrefix "--initial-cluster=" .) }}{{ $members = splitList "," . | len }}{{ end }}
 {{- if and (not $url) (hasPrefix "--initial-advertise-peer-urls=" .) }}{{ $url = splitList "=" . | last }}{{ end }}
 {{- end }}
 
 {{- $record := (lookup "v1" "ConfigMap" $.Release.Namespace (printf "%s-cluster" .metadata.name)).data | default dict }}
 
 {{- if $.Values.persistence.enabled }}
-{{- if and (not $annotated) (ne $members (int $.Values.members)) }}
-{{- fail (printf "the pods are of an earlier chart, and do not follow `members` yet. Upgrade with members=%d first, and change it when all pods are replaced" $members) }}
-{{- end }}
 {{- if and (lt (int $.Values.members) $members) (.status).readyReplicas (not $record.size) }}
 {{- fail (printf "the members have written nothing into the ConfigMap %s-cluster, so they would not follow a smaller `members`, and could lose their quorum. Wait until all pods are of this chart, and let them reach the API server" .metadata.name) }}
 {{- end }}
@@ -70,7 +66,7 @@
 {{- $wanted := include "kontiki.peerUrl" $ }}
 {{- $isKnown := eq ($record.url | default "") (replace "$(POD_NAME)" (printf "%s-0" .metadata.name) $wanted) }}
 {{- /* Pods that have never worked, as over volumes with other addresses, do not tell what the members know. */}}
-{{- $hasWorked := or (not $annotated) $record.url (.status).readyReplicas }}
+{{- $hasWorked := or $record.url (.status).readyReplicas }}
 {{- if and $hasWorked (ne $url $wanted) (not $isKnown) (gt (max $members .spec.replicas ($record.size | default 0 | int)) 1) }}
 {{- fail (printf "the members know each other by addresses such as %s, and would not reach %s. Keep clusterDomain, and whether members use TLS; or set members=1 first, and change it when the other pods are gone" ($record.url | default $url) $wanted) }}
 {{- end }}

@@ -120,7 +120,7 @@ spec:
             {{- include "kontiki.clientEnvironment" . | nindent 12 }}
             {{- include "kontiki.s3Environment" $s3 | nindent 12 }}
             {{- with .Values.env }}{{ toYaml . | nindent 12 }}{{ end }}
-          {{- with $s3.credentialsSecret | default (.Values.restore).credentialsSecret }}
+          {{- with $s3.credentialsSecret }}
           envFrom:
             - secretRef: { name: {{ . }}, optional: true }
           {{- end }}

@@ -1,4 +1,3 @@
-import { existsSync } from 'node:fs';
 import { GrpcChannel, type TlsMaterial } from '@kontiki/grpc/client';
 import type { Clock } from '@kontiki/std';
 import { type Endpoint, serverNameOf, socketAddressOf } from '../endpoints/endpoint.js';
@@ -43,10 +42,6 @@ export function connectGrpc(
 }
 
 function targetOf(endpoint: Endpoint): { readonly address: string; readonly authority?: string } {
-  const socket = socketAddressOf(endpoint);
-  if ('host' in socket) return { address: endpoint.address };
-  // Up to 0.3.0, `unix://run/etcd.sock` meant `/run/etcd.sock`. It still does where only that folder exists.
-  const folder = /^unix:\/\/([^/].*)\//.exec(endpoint.url)?.[1] ?? socket.path;
-  const isFromRoot = endpoint.url.startsWith('unix://') && !existsSync(folder) && existsSync(`/${folder}`);
-  return { address: isFromRoot ? `unix:/${socket.path}` : endpoint.address, authority: serverNameOf(endpoint) };
+  const { address } = endpoint;
+  return 'host' in socketAddressOf(endpoint) ? { address } : { address, authority: serverNameOf(endpoint) };
 }

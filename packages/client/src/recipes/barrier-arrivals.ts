@@ -50,42 +50,18 @@ async function waitForArrivals(
   };
   if (isComplete()) return present;
   onMustWait();
-  const follow = (after: number) =>
-    followState(blockers.store, { prefix: '' }, { from: after + 1, progress: true, signal }).batches();
-  let changes = follow(revision);
-  try {
-    for (let seen = revision; ; ) {
-      const { done, value: batch } = await changes.next();
-      if (done) throw new EtcdError('CLOSED', 'the watch is closed');
-      const [first] = batch.events;
-      if (first?.type === 'reset' && first.isNewHistory) throw historyChanged();
-      // Participants of earlier releases mark no keys, so only the missed events show that they have arrived and left.
-      // A watch at a compacted revision would silence the other watches of these keys in etcd's proxy.
-      if (first?.type === 'reset' && (await hasRevision(space, context, seen))) {
-        await changes.return?.();
-        changes = follow(seen);
-        continue;
-      }
-      for (const event of batch.events) {
-        if (event.type === 'reset') present = participantsOf(event.kvs);
-        else if (event.type === 'delete') present.delete(blockers.keyOf(event));
-        else if (blockers.has(event.kv)) present.set(blockers.keyOf(event), event.kv);
-      }
-      if (isComplete()) return present;
-      seen = batch.revision;
+  const changes = followState(blockers.store, { prefix: '' }, { from: revision + 1, progress: true, signal });
+  for await (const { events } of changes.batches()) {
+    const [first] = events;
+    if (first?.type === 'reset' && first.isNewHistory) throw historyChanged();
+    for (const event of events) {
+      if (event.type === 'reset') present = participantsOf(event.kvs);
+      else if (event.type === 'delete') present.delete(blockers.keyOf(event));
+      else if (blockers.has(event.kv)) present.set(blockers.keyOf(event), event.kv);
     }
-  } finally {
-    await changes.return?.();
+    if (isComplete()) return present;
   }
-}
-
-/** Whether the revision is not compacted yet. */
-function hasRevision(space: Namespace, { blockers, signal }: WaitContext, revision: number): Promise<boolean> {
-  const count = () => blockers.store.count({ prefix: '', revision, signal });
-  return retryUntilAnswered(space.connection.calls, signal, count).then(
-    () => true,
-    (error: unknown) => (isEtcdError(error, 'COMPACTED') ? false : Promise.reject(error)),
-  );
+  throw new EtcdError('CLOSED', 'the watch is closed');
 }
 
 /** Lists the keys at the revision of the own arrival, or the current ones if that is compacted. */

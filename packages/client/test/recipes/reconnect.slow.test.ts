@@ -210,18 +210,6 @@ describe('a participant of a double barrier', () => {
     await environment.until(left!);
   });
 
-  it('passes if one of an earlier release, which marks no key, has arrived and left during a disconnect', async () => {
-    const first = arrive(app);
-    await whileCut(async () => {
-      const other = await recipes.lock(operator, 'elsewhere');
-      const { lease } = (await operator.get(other.key))!;
-      const key = other.key.replace('elsewhere', 'round');
-      await operator.put(key, '', { lease: lease! });
-      await operator.delete(key);
-    });
-    await (await environment.until(first)).leave();
-  });
-
   it('watches no compacted revision, which would silence other watches behind the proxy of etcd', async () => {
     const first = arrive(app);
     await whileCut(compact);

@@ -5,7 +5,6 @@
 import { assert, type FileSystem, type Logger } from '@kontiki/std';
 import { classify, type Format, isRefusal, REFUSALS } from './classify.js';
 import { DataDirError, UnusableFilesError } from './data-dir.js';
-import { removeBlankDatabase } from './etcd-database.js';
 import { type Inventory, type Paths, readInventory } from './inventory.js';
 import { freeName, moveAll } from './move-files.js';
 import { ETCD_NAMES, NAMES, type Names, UPGRADE_MARK } from './names.js';
@@ -25,7 +24,7 @@ export async function findFormat(fileSystem: FileSystem, paths: Paths): Promise<
 }
 
 /** @throws DataDirError if the files leave open which are valid */
-export function formatOf(inventory: Inventory): Format {
+function formatOf(inventory: Inventory): Format {
   const classification = classifyOrRefuse(inventory);
   return classification === 'superseded' ? 'format 2' : classification;
 }
@@ -106,39 +105,7 @@ export async function upgradeFormat(paths: Paths, options: UpgradeOptions): Prom
   await fileSystem.syncDirectory(snap);
   logger.info('the data directory has format 2 now, which earlier releases refuse', {
     directory: snap,
-    'undo-with': 'kontikictl rollback --to-format=1',
   });
-}
-
-/**
- * Gives the files of format 2 the names of format 1. It takes the steps of {@link upgradeFormat} in reverse order, so a
- * crash leaves an interrupted upgrade. The directories must be locked.
- */
-export async function downgradeFormat(paths: Paths, options: FormatOptions): Promise<void> {
-  const { fileSystem } = options;
-  const { snap, wal } = paths;
-  // All of these have names that format 1 needs.
-  await setAsideSuperseded(paths, options);
-  await removeBlankDatabase(snap, options);
-  const inventory = await readInventory(fileSystem, paths);
-  assert(classify(inventory) === 'format 2', 'only format 2 is rolled back');
-  const { earlier, current, placeholders } = inventory;
-  await setAside(snap, earlier.unfinished, options);
-  for (const name of placeholders) await fileSystem.remove(`${wal}/${name}`);
-  await fileSystem.syncDirectory(wal);
-
-  await (await fileSystem.open(`${snap}/${UPGRADE_MARK}`, 'create')).close();
-  await fileSystem.syncDirectory(snap);
-  for (const name of [...current.databases, ...current.unfinished]) {
-    await fileSystem.rename(`${snap}/${name}`, `${snap}/${name.replace(NAMES.database, ETCD_NAMES.database)}`);
-  }
-  await fileSystem.syncDirectory(snap);
-  for (const name of current.log.toReversed()) {
-    await fileSystem.rename(`${wal}/${name}`, `${wal}/${name.replace(NAMES.logSuffix, ETCD_NAMES.logSuffix)}`);
-    await fileSystem.syncDirectory(wal);
-  }
-  await fileSystem.remove(`${snap}/${UPGRADE_MARK}`);
-  await fileSystem.syncDirectory(snap);
 }
 
 /** @param finding  why the directory is not that of a new member */

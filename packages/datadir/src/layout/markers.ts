@@ -20,7 +20,7 @@ export interface Marker {
 }
 
 /** `rewrite` is `defrag` and `migrate`. `read` is `hashkv`, and `snapshot status` or `restore` on a member's database. */
-export type Command = 'start' | 'repair' | 'rollback' | 'export' | 'rewrite' | 'read';
+export type Command = 'start' | 'repair' | 'export' | 'rewrite' | 'read';
 
 /** `ask`: the start is refused later, unless the other members show that this one is to join them with empty data. */
 type Action = 'proceed' | 'warn' | 'ask' | 'refuse';
@@ -29,13 +29,13 @@ type Policy = Readonly<Record<Command, Action>> & { readonly verify: 'damaged' |
 /** A command refuses if its result would be served without the marker. Reading stays possible, because it rescues data. */
 // biome-ignore format: a table
 export const MARKER_POLICY: Readonly<Record<MarkerKind, Policy>> = {
-  refused:       { start: 'ask',     verify: 'damaged',    repair: 'refuse',  rollback: 'refuse',  export: 'refuse', rewrite: 'warn',   read: 'warn' },
-  corrupt:       { start: 'proceed', verify: 'damaged',    repair: 'refuse',  rollback: 'warn',    export: 'refuse', rewrite: 'warn',   read: 'warn' },
-  restore:       { start: 'ask',     verify: 'damaged',    repair: 'refuse',  rollback: 'refuse',  export: 'refuse', rewrite: 'refuse', read: 'refuse' },
-  'log restore': { start: 'refuse',  verify: 'damaged',    repair: 'refuse',  rollback: 'refuse',  export: 'refuse', rewrite: 'refuse', read: 'refuse' },
-  conversion:    { start: 'proceed', verify: 'repairable', repair: 'proceed', rollback: 'refuse',  export: 'refuse', rewrite: 'refuse', read: 'warn' },
-  upgrade:       { start: 'proceed', verify: 'repairable', repair: 'proceed', rollback: 'proceed', export: 'refuse', rewrite: 'refuse', read: 'refuse' },
-  rebuild:       { start: 'proceed', verify: 'repairable', repair: 'proceed', rollback: 'refuse',  export: 'refuse', rewrite: 'refuse', read: 'warn' },
+  refused:       { start: 'ask',     verify: 'damaged',    repair: 'refuse',  export: 'refuse', rewrite: 'warn',   read: 'warn' },
+  corrupt:       { start: 'proceed', verify: 'damaged',    repair: 'refuse',  export: 'refuse', rewrite: 'warn',   read: 'warn' },
+  restore:       { start: 'ask',     verify: 'damaged',    repair: 'refuse',  export: 'refuse', rewrite: 'refuse', read: 'refuse' },
+  'log restore': { start: 'refuse',  verify: 'damaged',    repair: 'refuse',  export: 'refuse', rewrite: 'refuse', read: 'refuse' },
+  conversion:    { start: 'proceed', verify: 'repairable', repair: 'proceed', export: 'refuse', rewrite: 'refuse', read: 'warn' },
+  upgrade:       { start: 'proceed', verify: 'repairable', repair: 'proceed', export: 'refuse', rewrite: 'refuse', read: 'refuse' },
+  rebuild:       { start: 'proceed', verify: 'repairable', repair: 'proceed', export: 'refuse', rewrite: 'refuse', read: 'warn' },
 };
 
 const COMPARE_FIRST =
@@ -76,7 +76,7 @@ export async function readMarkers(
   }
   await look('conversion', `${snap}/${STAGING.snap}`, 'a conversion', START_ONCE);
   await look('conversion', `${wal}/${STAGING.wal}`, 'a conversion', START_ONCE);
-  await look('upgrade', `${snap}/${UPGRADE_MARK}`, 'an upgrade or a rollback', `${START_ONCE}, or repeat the rollback`);
+  await look('upgrade', `${snap}/${UPGRADE_MARK}`, 'an upgrade or a rollback', START_ONCE);
   await look('rebuild', intentPath(root), 'a rebuild', START_ONCE);
   return markers;
 }

@@ -66,7 +66,7 @@ export async function findNames(fileSystem: FileSystem, paths: Pick<DataDirPaths
   if (format !== 'upgrading') return namesIn(format);
   throw new OfflineError(
     'OFFLINE_CORRUPT',
-    `${paths.snap}/${UPGRADE_MARK} is left from an upgrade or a rollback that did not finish: start and stop kontikid once, or repeat the rollback`,
+    `${paths.snap}/${UPGRADE_MARK} is left from an upgrade or a rollback that did not finish: start and stop kontikid once`,
   );
 }
 

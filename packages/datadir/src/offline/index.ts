@@ -16,7 +16,6 @@ export {
   restoreOn as restoreSnapshotOn,
   restoreSnapshot,
 } from './restore-snapshot.js';
-export { rollBack } from './rollback.js';
 export { SnapshotReader } from './snapshot-reader.js';
 export { type SnapshotStatus, snapshotStatus } from './snapshot-status.js';
 export { type VerifyOptions, type VerifyResult, verifyDirectory } from './verify-directory.js';

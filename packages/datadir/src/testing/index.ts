@@ -2,5 +2,4 @@
 export { type Host, nodeHost } from '../offline/host.js';
 export { repairFiles } from '../offline/repair.js';
 export { restoreOn } from '../offline/restore-snapshot.js';
-export { rollBackFiles } from '../offline/rollback.js';
 export { verifyFiles } from '../offline/verify-directory.js';

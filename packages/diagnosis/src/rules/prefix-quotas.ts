@@ -19,14 +19,14 @@ export function* checkPrefixQuotas(cluster: Cluster): Iterable<Finding> {
       rule: 'prefix-quotas-not-enforced',
       severity: 'warning',
       summary: `Prefix quotas do not limit the writes that clients send to ${notEnforcedBy.join(', ')}.`,
-      evidence: [`Prefixes with a quota: ${quotas.length}.`, 'etcd and Kontiki up to 0.2.0 do not enforce them.'],
+      evidence: [`Prefixes with a quota: ${quotas.length}.`, 'etcd does not enforce them.'],
       remedy: [
         snapshotStep(cluster, server),
         ...notEnforcedBy.map((name) => ({
           text: `When all members are healthy, stop ${name}, and start this release of Kontiki with its flags and its data`,
         })),
       ],
-      guide: `${GUIDE}#etcd-and-earlier-releases`,
+      guide: `${GUIDE}#etcd-members`,
     };
   }
   for (const quota of quotas) yield* checkUsage(quota, server);

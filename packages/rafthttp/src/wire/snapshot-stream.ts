@@ -22,7 +22,7 @@ export function encodeHead(message: SnapshotMessage, messageData: Uint8Array): U
   return withLength(encodeMessage({ ...message, snapshot: { meta, data: messageData } }));
 }
 
-/** @param header  the header or trailer @returns undefined if it is missing. @throws PeerError MALFORMED_FRAME if it is invalid */
+/** @param header  the trailer @returns undefined if it is missing. @throws PeerError MALFORMED_FRAME if it is invalid */
 export function parseHash(header: string | readonly string[] | undefined): Uint8Array | undefined {
   if (header === undefined) return undefined;
   if (typeof header !== 'string' || !/^[0-9a-f]{64}$/i.test(header)) {

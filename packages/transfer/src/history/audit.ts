@@ -69,11 +69,7 @@ export async function continueSearch(
   for (let pages = 0; search.next !== undefined && pages < MAX_PAGES; pages++) {
     const params = new URLSearchParams({ ...query, member: search.id, cursor: search.next });
     const page = await source.file<AuditPage>(`audit-search.json?${params}`, signal);
-    const { problem, next } = page;
-    // A member of release 0.4.0 ignores the parameter.
-    const lines = (page.lines ?? []).filter(
-      ({ method, result }) => params.get('logins') !== 'false' || method !== LOGIN_METHOD || result !== 'OK',
-    );
+    const { problem, next, lines = [] } = page;
     if (problem !== undefined) return { ...search, problem };
     const gaps = Object.fromEntries(GAPS.map((gap) => [gap, (search[gap] ?? 0) + (page[gap] ?? 0)]));
     search = { ...search, ...page, ...gaps, problem, next, lines: [...search.lines, ...lines] };

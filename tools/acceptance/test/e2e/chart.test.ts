@@ -195,6 +195,13 @@ describe.skipIf(!hasHelm)('the chart', () => {
     }
   });
 
+  it('refuses restore.credentialsSecret instead of ignoring it, but not its empty default of 0.6.0', () => {
+    const render = (restore: object) => JSON.stringify(renderChart({ restore: { backup: 's3://b/main', ...restore } }));
+    expect(() => render({ credentialsSecret: 'keys' })).toThrow('restore.s3.credentialsSecret');
+    expect(render({ credentialsSecret: '', s3: { credentialsSecret: 'keys' } })).toContain('"keys"');
+    expect(render({ credentialsSecret: '' })).toBe(render({}));
+  });
+
   it('refuses to verify clients without TLS, which would let everybody in', () => {
     expect(() => renderChart({ tls: { client: { verifyClients: true } } })).toThrow('needs tls.client.secret');
   });

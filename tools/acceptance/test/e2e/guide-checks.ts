@@ -16,6 +16,7 @@ kontikictl get greeting --write-out json | grep '"revision":2000000004'`;
 const NEW_PACKAGE = `dpkg-deb --raw-extract kontiki_1_all.deb package && mv kontiki_1_all.deb earlier.deb
 sed -i 's/^Version: 1/Version: 2/' package/DEBIAN/control && echo 2 > package/var/lib/kontiki-package/version
 (cd package && md5sum var/lib/*/version > DEBIAN/md5sums) && dpkg-deb --build package kontiki_2_all.deb`;
+const TIMER_REMOVAL = new Runbook('docs/reference/earlier-releases.md#remove-the-timer');
 const allRun = (version: number): string =>
   `for i in 1 2 3 9; do ssh 10.0.0.$i cat /var/lib/kontiki-package/version | grep -x ${version}; done
 kontikictl get greeting | grep hello`;
@@ -53,18 +54,18 @@ kontikictl cert check
 ${new Runbook('docs/guides/tls.md').block('replace-ca start')}
 systemctl start kontiki-renew
 ${new Runbook('docs/guides/tls.md').block('replace-ca finish')}
-ssh 10.0.0.4 cat /etc/kontiki/shop/client.crt | cmp - cluster/shop/client.crt`,
+ssh 10.0.0.4 cat /etc/kontiki/shop/client.crt | cmp - cluster/shop/client.crt
+${TIMER_REMOVAL.block('--long-lived')}
+${TIMER_REMOVAL.block('authorized_keys').replace('localhost', '10.0.0.4 10.0.0.9')}
+for i in 1 2 3; do ssh 10.0.0.$i cat /var/lib/kontiki/m$i/member.crt | openssl x509 -noout -checkend 63072000; done
+for i in 1 2 3 4 9; do test "$(ssh 10.0.0.$i 'cat ~/.ssh/authorized_keys' | grep -cF "$public_key")" = 0; done`,
   },
   'upgrade.md': {
     '[Install](../install.md) the new': NEW_PACKAGE,
     '## Roll back': `${allRun(2)}\nkontikictl snapshot status cluster/before-upgrade.db`,
-    '## From 0.5.0': `rm kontiki_2_all.deb && mv earlier.deb kontiki_1_all.deb
-sed -i '/^auto-compaction-min-bytes:/d' cluster/settings.yml
+    '## From 0.5.0 or earlier': `rm kontiki_2_all.deb && mv earlier.deb kontiki_1_all.deb
 ${new Runbook('docs/guides/upgrade.md').code('--allow-downgrade')}
 ${allRun(1)}`,
-    '## From 0.4.0 or earlier': `${new Runbook('docs/reference/earlier-releases.md').block('--to-format 1')}kontikictl cluster deploy --start m1
-ssh 10.0.0.1 journalctl --unit kontikid | grep 'has format 2 now'
-kontikictl endpoint health`,
   },
 };
 

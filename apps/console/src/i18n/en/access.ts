@@ -36,7 +36,7 @@ export const access = {
     'Not searched: it keeps no audit log. Start it with --audit-log=FILE --audit-log-max-bytes=1GiB.',
   'audit.problem.unreachable': 'Not searched: it is down, or not connected to this member.',
   'audit.problem.unreadable': 'Not searched: it cannot read its audit files. Check them on its machine.',
-  'audit.problem.unsupported': 'Not searched: it runs etcd or Kontiki 0.2.0 or earlier, or is still starting.',
+  'audit.problem.unsupported': 'Not searched: it runs etcd, or is still starting.',
   'audit.range.before': 'Before',
   'audit.range.since': 'From',
   'audit.repeats': 'Repeats: {count}',

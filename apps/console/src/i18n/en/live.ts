@@ -37,7 +37,7 @@ export const live = {
   'clients.silent': 'It did not answer, so its clients are missing: {problem}',
   'clients.sort': 'Sort by',
   'clients.timeout': 'The list did not arrive in time.',
-  'clients.unimplemented': 'etcd and earlier releases of Kontiki cannot list them.',
+  'clients.unimplemented': 'etcd cannot list them.',
   'clients.unix': 'unix socket',
   'clients.user': 'User',
   'clients.watches': 'Watches',

@@ -34,7 +34,7 @@ export const access: Readonly<Record<keyof typeof english, string>> = {
   'audit.problem.off': '未搜索：它未保存审计日志。请使用 --audit-log=FILE --audit-log-max-bytes=1GiB 启动它。',
   'audit.problem.unreachable': '未搜索：它已停止，或未与此成员连接。',
   'audit.problem.unreadable': '未搜索：它无法读取审计文件。请在其机器上检查。',
-  'audit.problem.unsupported': '未搜索：它运行的是 etcd、Kontiki 0.2.0 或更早版本，或仍在启动。',
+  'audit.problem.unsupported': '未搜索：它运行的是 etcd，或仍在启动。',
   'audit.range.before': '早于',
   'audit.range.since': '从',
   'audit.repeats': '重复次数：{count}',

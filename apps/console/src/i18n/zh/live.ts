@@ -38,7 +38,7 @@ export const live: Readonly<Record<keyof typeof english, string>> = {
   'clients.silent': '该成员没有响应，因此缺少它的客户端：{problem}',
   'clients.sort': '排序',
   'clients.timeout': '列表未能及时到达。',
-  'clients.unimplemented': 'etcd 和 Kontiki 的早期版本无法列出客户端。',
+  'clients.unimplemented': 'etcd 无法列出客户端。',
   'clients.unix': 'Unix 套接字',
   'clients.user': '用户',
   'clients.watches': '监听',

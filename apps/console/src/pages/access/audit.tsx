@@ -58,8 +58,6 @@ export function Audit(): JSX.Element {
         date: new Date(line.time),
       })),
     )
-    // A member of release 0.3.0 ignores the range.
-    .filter(({ time }) => (since === '' || time >= since) && (before === '' || time < before))
     .sort((a, b) => b.date.getTime() - a.date.getTime());
   const [page, pager, rewind] = usePages(shown, PAGE_ROWS);
   useEffect(() => {

@@ -17,7 +17,7 @@ const WEIGHTS: ReadonlyMap<string, (entry: kontiki.UsageEntry) => number> = new 
 ]);
 
 const UNKNOWN_TO_SERVER =
-  'this server cannot tell what fills its database: etcd and earlier releases of Kontiki lack the call. "tree" counts keys on any server';
+  'this server cannot tell what fills its database: etcd lacks the call. "tree" counts keys on any server';
 
 export const du: Run = async (invocation) => {
   const { args, flags, host } = invocation;

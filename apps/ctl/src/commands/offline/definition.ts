@@ -160,28 +160,6 @@ export const offlineCommands: readonly Command[] = [
     load: async () => (await import('./repair.js')).repair,
   },
   {
-    use: 'rollback',
-    summary: 'Converts the data directory of a stopped member to the format of an earlier release',
-    description:
-      'Converts the data directory of a stopped or killed member in place, with all its data. If it is interrupted, ' +
-      'run it again. A release needs format 2 if its "kontikid --help" lists --leader-priority, and otherwise format 1.',
-    group,
-    isAddition: true,
-    check: (args) => (args.length === 0 ? undefined : `accepts 0 arg(s), received ${args.length}`),
-    flags: [
-      { name: 'data-dir', type: 'string', isRequired: true, usage: 'data directory of the member' },
-      { name: 'to-format', type: 'uint', isRequired: true, usage: 'format of the earlier release: 1 or 2' },
-      SEPARATE_LOG,
-      {
-        name: 'name',
-        type: 'string',
-        usage: 'member name, to check that the log belongs to it; required with --wal-dir',
-      },
-      TIMEOUT,
-    ],
-    load: async () => (await import('./rollback.js')).rollback,
-  },
-  {
     use: 'export <data-dir> <new-data-dir>',
     summary: "Copies a stopped Kontiki member's data into a new etcd data directory",
     group,

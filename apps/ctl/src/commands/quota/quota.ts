@@ -12,7 +12,7 @@ const { methods } = kontiki.QuotasDefinition;
 
 const fail = exitWith(ExitCode.Error, (message, error) =>
   failedWith(error, 'unimplemented')
-    ? 'etcd and Kontiki up to 0.2.0 have no prefix quotas: upgrade this server, or name only newer members in --endpoints'
+    ? 'etcd has no prefix quotas: move this server to Kontiki, or name only Kontiki members in --endpoints'
     : message,
 );
 

@@ -1,8 +1,7 @@
 /** Directories of format 1 get format 2, and of the files of two formats those count that came last. */
 import { hash } from 'node:crypto';
 import { dataDirPaths } from '@kontiki/datadir';
-import { rollBackFiles, verifyFiles } from '@kontiki/datadir/testing';
-import { noopLogger } from '@kontiki/std';
+import { verifyFiles } from '@kontiki/datadir/testing';
 import { MemoryFileSystem } from '@kontiki/std/testing';
 import { OPTIONS, start, startAndStop, time, withWal } from '@kontiki-tools/sim';
 import { beforeAll, describe, expect, it } from 'vitest';
@@ -80,67 +79,30 @@ it('format 1 stays, with its saved index, if its keys cannot be loaded', async (
   expect(disk.paths().toSorted()).toEqual([...files.keys()].toSorted());
 });
 
-describe('a rollback to format 1', () => {
-  const rollBack = (disk: MemoryFileSystem, walDirectory?: string): Promise<number> =>
-    time.until(
-      rollBackFiles(dataDirPaths('/data', walDirectory), 1, {
-        fileSystem: disk,
-        clock: time.clock,
-        logger: noopLogger,
-      }),
-      'a rollback',
+/** `kontikictl rollback` of 0.6.0 wrote the mark, and then renamed the database, and the log from its newest segment. */
+it.each([
+  ['its first database', () => asFormat1(late!)],
+  ['the database of a snapshot', () => withLaterName(asFormat1(late!))],
+  ['a database that it has converted from etcd', () => asEtcd(late!, lateSnapshot)],
+])('a killed member with %s opens after any step of a rollback to format 1', async (_, first) => {
+  const running = await diskWith(first());
+  const member = await start(running, options);
+  await time.until(put(member, 'after', 'the upgrade'), 'a write');
+  const killed = [...copyAtOnce(running)].filter(([path]) => !/[0-9a-f]\.wal$/.test(path));
+  await time.until(member.stop(), 'a stop');
+  const segments = killed.map(([path]) => path).filter((path) => path.endsWith('.wal'));
+  expect(segments.length).toBeGreaterThan(1);
+  const steps = ['/data/member/snap/kontiki-db', ...segments.toSorted().toReversed()];
+  for (let done = 0; done <= steps.length; done++) {
+    const isRenamed = (path: string): boolean => steps.slice(0, done).some((step) => path.startsWith(step));
+    const disk = await diskWith(
+      new Map(killed.filter(([path]) => !isRenamed(path))),
+      asFormat1(new Map(killed.filter(([path]) => isRenamed(path)))),
+      new Map([['/data/member/snap/kontiki-upgrade', new Uint8Array(0)]]),
     );
-
-  /** The files of a member that started on `files`, and was killed after one more write. */
-  async function killedOn(files: Files): Promise<Files> {
-    const disk = await diskWith(files);
-    const member = await start(disk, options);
-    await time.until(put(member, 'after', 'the upgrade'), 'a write');
-    const left = copyAtOnce(disk);
-    await time.until(member.stop(), 'a stop');
-    return left;
+    expect([done, await revisionOn(disk)]).toEqual([done, 82]);
+    expect([...copyAtOnce(disk).keys()].filter((path) => /snap\/(db|kontiki-upgrade)/.test(path))).toEqual([]);
   }
-
-  describe.each(INTERRUPTIONS)('can be repeated or abandoned after a %s at any step', (how) => {
-    it.each([
-      ['killed with the database of a snapshot', async () => [await killedOn(withLaterName(asFormat1(early!)))], 42],
-      ['killed after a conversion from etcd', async () => [await killedOn(asEtcd(late!, lateSnapshot))], 82],
-      ['stopped, and put back over format 1', async () => [asFormat1(late!), early!], 41],
-    ])('%s', async (_, prepare, revision) => {
-      const copies = await prepare();
-      const interrupted = async (end: number): Promise<MemoryFileSystem | undefined> => {
-        const disk = await diskWith(...copies);
-        return interrupt(disk, how, end, () => rollBack(disk));
-      };
-      let end = 1;
-      for (let once = await interrupted(end); once !== undefined; once = await interrupted(++end)) {
-        expect([end, await revisionOn((await interrupted(end))!)]).toEqual([end, revision]);
-        const left = (await interrupt(once, how, 1 + ((end * 7) % 11), () => rollBack(once!))) ?? once;
-        expect(await rollBack(left)).toBe(1);
-        expect([...copyAtOnce(left).keys()].filter((path) => /kontiki(-db|-upgrade|\.wal$)/.test(path))).toEqual([]);
-        expect(photograph(left).some((file) => file.includes('No log of etcd'))).toBe(false);
-        expect([end, await revisionOn(left)]).toEqual([end, revision]);
-      }
-      expect(end).toBeGreaterThan(8);
-    });
-  });
-
-  it.each([
-    ['has no database', () => [], undefined],
-    ['has a database of etcd', () => [asEtcd(late!, lateSnapshot)], undefined],
-    ['/log has no log', () => [early!], '/log'],
-    [
-      'a rebuild that did not finish',
-      () => [early!, new Map([['/data/member/rejoin.json', new Uint8Array(1)]])],
-      undefined,
-    ],
-    ['cannot be opened', () => [new Map([...early!].filter(([path]) => !path.endsWith('01.kvs')))], undefined],
-  ])('is refused without a change: %s', async (text, copies, walDirectory) => {
-    const disk = await diskWith(...copies());
-    const before = photograph(disk);
-    await expect(rollBack(disk, walDirectory)).rejects.toThrow(text);
-    expect(photograph(disk)).toEqual(before);
-  });
 });
 
 describe.each(INTERRUPTIONS)('a %s while the files below a copy of format 2 are set aside costs nothing', (how) => {

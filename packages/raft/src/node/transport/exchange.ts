@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import type { Clock } from '@kontiki/std';
 import { frame } from '../encoding/frames.js';
-import { decodeReply, encodeHello, type Hello, type HelloReply, needsVersion1 } from './hello.js';
+import { decodeReply, encodeHello, type Hello, type HelloReply } from './hello.js';
 import { MAX_REPLY_BYTES } from './peer-link.js';
 import { dial, SocketReader, type TransportTls, timeoutError } from './sockets.js';
 
@@ -43,14 +43,12 @@ export async function exchange<T>(
     const reply = await nextReply(reader);
     timeout.cancel();
     if (reply.accepted) return await use(socket, reader, reply.description);
-    if (!needsVersion1(reply) || hello.description === undefined)
-      throw Object.assign(new Error(reply.reason), { code: reply.code });
+    throw Object.assign(new Error(reply.reason), { code: reply.code });
   } finally {
     timeout.cancel();
     signal.removeEventListener('abort', abort);
     socket.destroy();
   }
-  return exchange({ ...options, hello: { ...hello, description: undefined } }, use);
 }
 
 /** @throws Error if the connection ends before */

@@ -71,8 +71,3 @@ export function decodeReply(bytes: Uint8Array): HelloReply {
   if (from.byte() !== 0) return { accepted: false, code: from.text(), reason: from.text() };
   return bytes.length === 1 ? { accepted: true } : { accepted: true, description: from.text() };
 }
-
-/** Whether the peer knows only version 1 of the protocol, so that the hello is to be repeated without a description. */
-export function needsVersion1(reply: HelloReply): boolean {
-  return !reply.accepted && reply.reason.endsWith(`has version ${VERSION} of the protocol instead of 1`);
-}

@@ -2,7 +2,7 @@ import type { Socket } from 'node:net';
 import { backoffMs, type Clock, type Logger, type Random, type Timer } from '@kontiki/std';
 import type { NodeId } from '../../types.js';
 import { frame } from '../encoding/frames.js';
-import { decodeReply, encodeHello, type Hello, needsVersion1 } from './hello.js';
+import { decodeReply, encodeHello, type Hello } from './hello.js';
 import { dial, SocketReader, type TransportTls, timeoutError } from './sockets.js';
 
 const BACKOFF = { firstMs: 50, maxMs: 1000 };
@@ -39,8 +39,6 @@ export class PeerLink {
   #failures = 0;
   #retry: Timer | undefined;
   #lastProblem = '';
-  /** Whether the next hello has version 1. Every later one tries version 2 again: the peer may have been upgraded. */
-  #fallsBack = false;
   #closed = false;
 
   constructor(id: NodeId, address: string, options: PeerLinkOptions) {
@@ -91,9 +89,7 @@ export class PeerLink {
   /** @param wasAccepted whether the last connection was, and has just ended */
   #dial(wasAccepted: boolean): void {
     const { tls, hello, clock } = this.#options;
-    const version = this.#fallsBack && { description: undefined };
-    this.#fallsBack = false;
-    const socket = dial(this.#address, tls, () => socket.write(frame(encodeHello({ ...hello(), ...version }))));
+    const socket = dial(this.#address, tls, () => socket.write(frame(encodeHello(hello()))));
     this.#socket = socket;
     const reader = new SocketReader(socket, MAX_REPLY_BYTES);
     const timeout = clock.after(ACCEPT_MS, () =>
@@ -115,8 +111,6 @@ export class PeerLink {
       for await (const content of reader.contents) {
         if (content.length === 0) continue;
         const reply = decodeReply(content);
-        this.#fallsBack = needsVersion1(reply);
-        if (this.#fallsBack) return;
         if (!reply.accepted) {
           this.#warn(reply.reason);
           onRefused(reply.code, reply.reason);
@@ -146,7 +140,7 @@ export class PeerLink {
     const { clock, random, onExit } = this.#options;
     if (previousWasAccepted && (error as NodeJS.ErrnoException | undefined)?.code === 'ECONNREFUSED') onExit();
     // The first attempt follows at once: it tells whether the process of the peer has ended.
-    const delayMs = wasAccepted || this.#fallsBack ? 0 : backoffMs(BACKOFF, ++this.#failures, random);
+    const delayMs = wasAccepted ? 0 : backoffMs(BACKOFF, ++this.#failures, random);
     this.#retry = clock.after(delayMs, () => this.#dial(wasAccepted));
   }
 

@@ -45,28 +45,13 @@ export class Installation {
     return this.#context.plane.helm(findHelm()!, command, 'kontiki', chart, ...this.#flags, `--set=${settings}`);
   }
 
-  /** An upgrade whose pods find no node, so that Helm rolls it back. */
-  async failUpgrade(settings: string): Promise<void> {
-    const flags = [
-      ...this.#flags,
-      `--set=${settings},nodeSelector.disk=none`,
-      '--rollback-on-failure',
-      '--timeout=20s',
-    ];
-    await assert.rejects(
-      this.#context.plane.helm(findHelm()!, 'upgrade', 'kontiki', CHART, ...flags),
-      /roll(ed )?back/,
-    );
-  }
-
   async rollback(revision: number): Promise<void> {
     await this.#context.plane.helm(findHelm()!, 'rollback', 'kontiki', `${revision}`, `--namespace=${NAMESPACE}`);
   }
 
-  /** `helm template | kubectl apply`. An earlier chart's job for authentication cannot be changed, and runs anew. */
-  async apply(settings: string, chart: string = CHART): Promise<void> {
-    const file = this.#context.workspace.write('manifests.yaml', await this.helm('template', settings, chart));
-    await this.kubectl('delete', 'job', 'kontiki-enable-auth', '--ignore-not-found');
+  /** `helm template | kubectl apply`. */
+  async apply(settings: string): Promise<void> {
+    const file = this.#context.workspace.write('manifests.yaml', await this.helm('template', settings));
     await this.kubectl('apply', '--validate=false', `--filename=${file}`);
   }
 

@@ -92,7 +92,7 @@ export async function restoreRelease(context: Context): Promise<void> {
     await release.kubectl('create', 'secret', 'generic', 'backup-s3', '--from-literal=AWS_REGION=none');
     const command = await release.requestInLog(0, 'bootstrap');
     const first = release.pod(0);
-    const restore = 'restore.backup=/restore,restore.claim=kontiki-backup,restore.credentialsSecret=backup-s3';
+    const restore = 'restore.backup=/restore,restore.claim=kontiki-backup,restore.s3.credentialsSecret=backup-s3';
     await release.helm('upgrade', `members=3,${restore}`);
     await plane.kubectl(...command);
     await release.settle(3);

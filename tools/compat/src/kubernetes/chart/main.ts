@@ -12,7 +12,7 @@ import { exerciseChart } from './lifecycle.js';
 import { loseVolumes, restoreRelease } from './lost-volumes.js';
 import { changeAddressWithSize, shrinkWithMishaps } from './mishaps.js';
 import { PodNetwork } from './pod-network.js';
-import { resize, upgradeEarlierChart } from './resize.js';
+import { resize } from './resize.js';
 import { updateUnderDnsCache } from './rolling-update.js';
 import type { ChartScenario } from './run.js';
 import { exposeApiServer } from './service-account.js';
@@ -43,8 +43,6 @@ try {
         'chart-volumes': () => loseVolumes(context),
         'chart-restore': () => restoreRelease(context),
         'chart-update': () => updateUnderDnsCache(context, dns),
-        'chart-upgrade': () => upgradeEarlierChart(context, 'helm'),
-        'chart-upgrade-applied': () => upgradeEarlierChart(context, 'apply'),
         'chart-kill-actor': () => killAtEachStep(context, 'actor'),
         'chart-kill-subject': () => killAtEachStep(context, 'subject'),
       };

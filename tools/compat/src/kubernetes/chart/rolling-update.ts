@@ -1,15 +1,16 @@
 import assert from 'node:assert/strict';
-import { findHelm } from '@kontiki-tools/harness';
+import { execFileSync } from 'node:child_process';
+import { join } from 'node:path';
+import { findHelm, repositoryRoot } from '@kontiki-tools/harness';
 import { until } from '../control-plane/until.js';
 import type { ClusterDns } from './cluster-dns.js';
 import { Installation } from './installation.js';
 import { EARLIER_TAG } from './kubelet.js';
 import type { Context } from './lifecycle.js';
 import { NAMESPACE } from './objects.js';
-import { extractChart } from './resize.js';
 
-/** The first release whose pods follow their StatefulSet. */
-const RELEASE = '31dd2cf';
+/** The commit of 0.6.0. */
+const RELEASE = '05222245';
 
 /**
  * Updates a release as Kubernetes 1.33 does. Then upgrades an earlier release with peer TLS, and updates it further.
@@ -90,4 +91,14 @@ async function updateWithoutPause(release: Installation, dns: ClusterDns): Promi
   await release.kontikictl(1, 'put', 'greeting', 'with a quorum');
   dns.thaw();
   return release.verify(3);
+}
+
+/** Extracts the chart of a commit into a directory. @returns the folder of the chart */
+function extractChart(commit: string, directory: string): string {
+  const input = execFileSync('git', ['archive', commit, 'deploy/helm', 'ops'], {
+    cwd: repositoryRoot,
+    maxBuffer: 2 ** 28,
+  });
+  execFileSync('tar', ['-x'], { cwd: directory, input });
+  return join(directory, 'deploy', 'helm', 'kontiki');
 }

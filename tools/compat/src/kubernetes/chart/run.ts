@@ -18,8 +18,6 @@ export const CHART_SCENARIOS = [
   'chart-volumes',
   'chart-restore',
   'chart-update',
-  'chart-upgrade',
-  'chart-upgrade-applied',
   'chart-kill-actor',
   'chart-kill-subject',
 ] as const;
