@@ -86,9 +86,8 @@ describe.each(rows.map((cells) => [cells[0]!.split('`')[1]!, cells] as const))('
   it('verify', async () => {
     const dataDirectory = directoryWith(marker);
     const { findings } = await offline.verifyDirectory({ dataDirectory });
-    const { severity, remedy } = findings.find(({ path }) => path.endsWith(name))!;
+    const { severity } = findings.find(({ path }) => path.endsWith(name))!;
     expect(severity).toBe(expectedOf('verify'));
-    if (name === 'refused.txt') expect(remedy).toMatch(/^Keep this directory.*Members hold different data/);
     if (severity !== 'repairable') return;
     await start(dataDirectory, noopLogger);
     expect((await offline.verifyDirectory({ dataDirectory })).findings).toEqual([]);

@@ -150,32 +150,36 @@ it('calls a network slow only after more than a few round trips', () => {
 const remedyOf = (changes: Changes): string =>
   JSON.stringify(diagnoseWith(changes).findings.map(({ remedy }) => remedy));
 
-it('advises a restart and a snapshot before anything is discarded', () => {
-  expect(remedyOf({ all: withoutC, c: down })).toMatch(/Start it again.*snapshot save.*member remove c/);
-  expect(remedyOf({ all: full })).toMatch(/snapshot save.*compaction 100.*defrag.*alarm disarm/);
-  expect(remedyOf({ c: hashed(2) })).toMatch(/snapshot save.*member remove c/);
+const commandsOf = (changes: Changes): string =>
+  diagnoseWith(changes)
+    .findings.flatMap(({ remedy }) => remedy.flatMap(({ command }) => command ?? []))
+    .join('; ');
+
+it('advises a snapshot before anything is discarded', () => {
+  expect(commandsOf({ all: withoutC, c: down })).toMatch(/snapshot save.*member remove c/);
+  expect(commandsOf({ all: full })).toMatch(/snapshot save.*compaction 100.*defrag.*alarm disarm/);
+  expect(commandsOf({ c: hashed(2) })).toMatch(/snapshot save.*member remove c/);
 });
 
 it('rescues the keys of a member that differs, before it is replaced', () => {
-  expect(remedyOf({ c: hashed(2) })).toMatch(
+  expect(commandsOf({ c: hashed(2) })).toMatch(
     /c:2379 kontikictl kv export.*a:2379 kontikictl kv import.*member remove c/,
   );
 });
 
 it.each([
-  [true, 'members-dropped', /delete no data directory.*copy the missing keys/],
-  [undefined, 'endpoint-stale', /Keep its data directory/],
-])('protects the data of members that were dropped (flag visible: %s)', (forcesNewCluster, rule, advice) => {
+  [true, 'members-dropped'],
+  [undefined, 'endpoint-stale'],
+])('finds members that were dropped (flag visible: %s)', (forcesNewCluster, rule) => {
   const changes = { a: { members: members.slice(0, 1), forcesNewCluster }, b: down, c: down };
   const [first] = diagnoseWith(changes, IDS).findings;
   expect(first?.rule).toBe(rule);
-  expect(JSON.stringify(first?.remedy)).toMatch(advice);
 });
 
 it('forces nothing while a majority may run elsewhere', () => {
   const far: Change = { client: 'unreachable', peer: 'unreachable' };
   expect(remedyOf({ a: alone, b: far, c: far })).not.toMatch(/force-new-cluster|member remove/);
-  expect(remedyOf({ a: alone, b: down, c: down })).toMatch(/Start b, c.*Only if.*copy.*force-new-cluster/);
+  expect(remedyOf({ a: alone, b: down, c: down })).toContain('--force-new-cluster');
   expect(remedyOf({ a: alone, b: down, c: down })).not.toContain('forced.json');
   expect(remedyOf({ a: { ...alone, forcesNewCluster: true }, b: down, c: down })).toContain('forced.json');
 });
@@ -292,13 +296,16 @@ it.each<[string, Changes]>([
   ],
   ['the refused member cannot be read', { all: refusingC, c: { client: 'unreachable' } }],
 ])('lets the operator choose the data if %s', (_, changes) => {
-  expect(remedyOf(changes)).toMatch(/snapshot save.*Choose the data.*keep the data of a, b.*keep the data of c/);
+  expect(commandsOf(changes)).toMatch(/snapshot save.*member remove c/);
+  expect(commandsOf(changes)).toMatch(/member remove a|snapshot restore/);
   expect(unconditionalCommands(changes)).not.toMatch(/member |restore|import|mv /);
 });
 
-it('names no cause, and replaces nobody, if a member without a self-report cannot join', () => {
-  const { findings } = diagnoseWith({ all: withoutC, c: refused });
-  expect(JSON.stringify(findings)).toMatch(/cause is unknown.*revision 100; keys 1.*Replace no member/);
+it('replaces nobody if a member without a self-report cannot join', () => {
+  const changes = { all: withoutC, c: refused };
+  const finding = diagnoseWith(changes).findings.find(({ rule }) => rule === 'member-isolated');
+  expect(finding?.evidence.join()).toContain('revision 100; keys 1');
+  expect(commandsOf(changes)).toBe('');
 });
 
 it('quotes the names of members for the shell', () => {

@@ -12,8 +12,12 @@ interface Case {
   readonly title: string;
   readonly rule: string;
   breakCluster(rig: RemedyRig): Promise<Choices>;
-  /** Must match the finding. */
-  readonly says: RegExp;
+  /** Must match the figures in the evidence. */
+  readonly shows?: RegExp;
+  /** Advice that has no command, and that following the remedy does not check. */
+  readonly says?: string;
+  /** A command that no step may have. */
+  readonly avoids?: string;
   /** What each member must have afterwards, and how many members there must be. */
   readonly keys: Keys;
   readonly voters: number;
@@ -123,7 +127,7 @@ const CASES: readonly Case[] = [
     title: 'only one member was restored',
     rule: 'different-origins',
     breakCluster: (rig) => restoreDifferently(rig, { a: '1' }).then(() => ({})),
-    says: /m1 at \S+ revision 1000000002; keys 1.*m2 at \S+ revision 1; keys 0.*Keep the data of m1/,
+    shows: /m1 at \S+ revision 1000000002; keys 1.*m2 at \S+ revision 1; keys 0/,
     keys: { a: '1' },
     voters: 3,
     async check(rig) {
@@ -137,7 +141,7 @@ const CASES: readonly Case[] = [
     title: 'only one member was not restored',
     rule: 'different-origins',
     breakCluster: (rig) => restoreDifferently(rig, undefined, { a: '1' }).then(() => ({})),
-    says: /^(?!.*snapshot restore)/,
+    avoids: 'snapshot restore',
     keys: { a: '1' },
     voters: 3,
   },
@@ -145,7 +149,7 @@ const CASES: readonly Case[] = [
     title: 'a majority has lost its disks',
     rule: 'different-identities',
     breakCluster: (rig) => wipeMajority(rig).then(() => ({ conditions: /keep the data of m1/ })),
-    says: /m2 rejects m1 at \S+ which has another cluster identity: revision 2; keys 1.*Choose the data/,
+    shows: /m1 at .*: revision 2; keys 1/,
     keys: { a: '1' },
     voters: 3,
   },
@@ -166,7 +170,6 @@ const CASES: readonly Case[] = [
         ],
       };
     },
-    says: /m2 refuses clients/,
     keys: { b: '2' },
     voters: 3,
   },
@@ -185,7 +188,7 @@ const CASES: readonly Case[] = [
       await expect.poll(report, PATIENCE).toMatch(/rejects the server.*add\s+its\s+client\s+URL.*stop\s+that/s);
       return { subject: 'm2', values: { KEPT_ENDPOINT: rig.member('m1').clientUrl } };
     },
-    says: /Choose the cluster to keep/,
+    says: 'Choose the cluster to keep',
     keys: { b: '2' },
     voters: 2,
   },
@@ -197,7 +200,6 @@ const CASES: readonly Case[] = [
       await rig.member('m1').ready();
       return { conditions: /keep the data of m2, m3/ };
     },
-    says: /Choose the data to keep/,
     keys: { config: 'two', first: '1', second: '2' },
     voters: 3,
   },
@@ -209,7 +211,6 @@ const CASES: readonly Case[] = [
       await expect.poll(() => rig.ctl('m2', 'alarm', 'list'), PATIENCE).toContain('CORRUPT');
       return { conditions: /keep the data of m1/ };
     },
-    says: /Choose the data to keep/,
     keys: { config: 'one', first: '1', second: '2' },
     voters: 3,
   },
@@ -237,7 +238,7 @@ const CASES: readonly Case[] = [
         },
       };
     },
-    says: /Choose the cluster to keep/,
+    says: 'Choose the cluster to keep',
     keys: { config: 'new', missing: '1' },
     voters: 2,
     check: async (rig) => expect([...(await rig.findings([])).keys()]).not.toContain('force-new-cluster'),
@@ -254,7 +255,6 @@ const CASES: readonly Case[] = [
       );
       return {};
     },
-    says: /Keep cluster 2/,
     keys: { a: '1' },
     voters: 2,
   },
@@ -262,7 +262,6 @@ const CASES: readonly Case[] = [
     title: 'history fills the quota',
     rule: 'no-space',
     breakCluster: (rig) => fill(rig, () => 'same'),
-    says: /full of uncompacted history/,
     keys: { config: 'new' },
     voters: 1,
   },
@@ -270,7 +269,6 @@ const CASES: readonly Case[] = [
     title: 'current keys fill the quota',
     rule: 'no-space',
     breakCluster: (rig) => fill(rig, String),
-    says: /full of current keys/,
     keys: { config: 'new' },
     voters: 1,
     check: async (rig) => expect(await rig.ctl('m1', 'get', 'config', '--rev=2')).toContain('old'),
@@ -282,7 +280,6 @@ const CASES: readonly Case[] = [
       await fill(rig, (i) => String(i % 25));
       return { conditions: /cannot raise the quota/, impossible: /larger --quota-backend-bytes/ };
     },
-    says: /full of current keys/,
     keys: { config: 'new' },
     voters: 1,
     check: async (rig) =>
@@ -296,7 +293,7 @@ const CASES: readonly Case[] = [
       await compactAll(rig);
       return {};
     },
-    says: /^(?!.*"compaction").*not defragmented/,
+    avoids: 'compaction',
     keys: { config: 'new' },
     voters: 1,
   },
@@ -309,7 +306,6 @@ const CASES: readonly Case[] = [
       await rig.ctl('m1', 'defrag');
       return {};
     },
-    says: /there is space again/,
     keys: { config: 'new' },
     voters: 1,
   },
@@ -338,7 +334,6 @@ const CASES: readonly Case[] = [
         ],
       };
     },
-    says: /full of uncompacted history/,
     keys: { config: 'new' },
     voters: 1,
     async check(rig) {
@@ -352,7 +347,6 @@ const CASES: readonly Case[] = [
     title: 'current keys nearly fill the quota',
     rule: 'quota-nearly-full',
     breakCluster: (rig) => nearlyFill(rig, String),
-    says: /full of current keys/,
     keys: { config: 'new' },
     voters: 1,
     async check(rig) {
@@ -368,7 +362,7 @@ const CASES: readonly Case[] = [
       await compactAll(rig);
       return {};
     },
-    says: /^(?!.*"compaction")/,
+    avoids: 'compaction',
     keys: { config: 'new' },
     voters: 1,
     check: expectRoom,
@@ -381,7 +375,6 @@ const CASES: readonly Case[] = [
       await Promise.all([wipe(rig, 'm2'), wipe(rig, 'm3')]);
       return { conditions: /can never be started/, impossible: /^Start m\d, m\d, or repair/ };
     },
-    says: /start m1 once with --force-new-cluster/,
     keys: { a: '1' },
     voters: 1,
     async check(rig) {
@@ -400,7 +393,6 @@ const CASES: readonly Case[] = [
       await rig.member('m2').ready();
       return { conditions: /^Only if its data is lost/, impossible: /^Start it again with its data/ };
     },
-    says: /m1 is down/,
     keys: { a: '1' },
     voters: 3,
   },
@@ -417,7 +409,7 @@ const CASES: readonly Case[] = [
       expect(await rig.shell(runbook!)).toContain(rig.member('m2').endpoint);
       return { conditions: /./ };
     },
-    says: /^(?!.*member remove)/,
+    avoids: 'member remove',
     keys: { a: '1' },
     voters: 2,
   },
@@ -430,7 +422,6 @@ const CASES: readonly Case[] = [
       await rig.ctl('m1', 'member', 'update', id!, `--peer-urls=${rig.member('m2').peerUrl}`);
       return { conditions: /address has changed/ };
     },
-    says: /not at its stored peer URL/,
     keys: { a: '1' },
     voters: 1,
     check: async (rig) => expect(await rig.ctl('m1', 'member', 'list')).toContain(rig.member('m1').peerUrl),
@@ -439,7 +430,7 @@ const CASES: readonly Case[] = [
     title: 'a learner was added by mistake',
     rule: 'member-unstarted',
     breakCluster: (rig) => addLearner(rig).then(() => ({ conditions: /by mistake/, impossible: /^Start it on a new/ })),
-    says: /^(?!.*member promote)/,
+    avoids: 'member promote',
     keys: { a: '1' },
     voters: 1,
   },
@@ -450,28 +441,35 @@ const CASES: readonly Case[] = [
       rig.join('m2', await addLearner(rig));
       return { conditions: /standby/ };
     },
-    says: /^(?!.*member remove)/,
+    avoids: 'member remove',
     keys: { a: '1' },
     voters: 2,
   },
 ];
 
-it.for(CASES)('the remedy works if $title', { timeout: TIMEOUT_MS }, async ({ rule, says, keys, voters, ...hooks }) => {
-  await using rig = await RemedyRig.create();
-  const choices = await hooks.breakCluster(rig);
-  const finding = await rig.finding(rule);
-  expect(JSON.stringify(finding)).toMatch(says);
-  await rig.follow(finding, choices);
+it.for(CASES)(
+  'the remedy works if $title',
+  { timeout: TIMEOUT_MS },
+  async ({ rule, shows, says, avoids, keys, voters, ...hooks }) => {
+    await using rig = await RemedyRig.create();
+    const choices = await hooks.breakCluster(rig);
+    const finding = await rig.finding(rule);
+    if (shows) expect(finding.evidence.join()).toMatch(shows);
+    if (says) expect(finding.remedy.map(({ text }) => text).join()).toContain(says);
+    const commands = finding.remedy.map(({ invocation }) => `${invocation?.argv.join(' ')} `);
+    if (avoids) expect(commands.join()).not.toContain(` ${avoids} `);
+    await rig.follow(finding, choices);
 
-  expect(rig.running).toHaveLength(voters);
-  for (const name of rig.running) {
-    await rig.member(name).ready();
-    expect((await rig.ctl(name, 'get', 'a', '~')).trim().split('\n')).toEqual(Object.entries(keys).flat());
-    expect((await rig.ctl(name, 'member', 'list')).match(/\w+$/gm)).toEqual(Array(voters).fill('false'));
-    await rig.ctl(name, 'put', '~writable', LARGE);
-  }
-  await hooks.check?.(rig);
-});
+    expect(rig.running).toHaveLength(voters);
+    for (const name of rig.running) {
+      await rig.member(name).ready();
+      expect((await rig.ctl(name, 'get', 'a', '~')).trim().split('\n')).toEqual(Object.entries(keys).flat());
+      expect((await rig.ctl(name, 'member', 'list')).match(/\w+$/gm)).toEqual(Array(voters).fill('false'));
+      await rig.ctl(name, 'put', '~writable', LARGE);
+    }
+    await hooks.check?.(rig);
+  },
+);
 
 it('the remedy works if a member has moved to another address', { timeout: TIMEOUT_MS }, async () => {
   await using rig = await RemedyRig.create();

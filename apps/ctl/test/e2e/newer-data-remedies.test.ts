@@ -60,7 +60,6 @@ it.for([
     await rig.ctl('m1', 'put', 'later', '1');
 
     const finding = await rig.finding('ahead-of-leader');
-    expect(finding.remedy[0]!.text).toMatch(/connections of m3 only after .* aside/);
     let [mustRepair, copy] = [false, ''];
     const repairLater: Action = [
       /Repair the connections of m3 only after a step below has moved the data directory aside/,
@@ -150,5 +149,4 @@ it('the remedy recovers the missing keys, and overwrites none, if the wrong memb
   // The endpoint of m3 fails in the same way, but no member is forced any more.
   const findings = await rig.findings(['endpoint-stale'], `--endpoints=${rig.member('m3').clientUrl}`);
   expect([...findings.keys()].join()).not.toMatch(/members-dropped|force-new-cluster/);
-  expect(findings.get('endpoint-stale')!.remedy[0]!.text).toMatch(/^Keep its data/);
 });

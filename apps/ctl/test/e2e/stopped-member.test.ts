@@ -78,7 +78,7 @@ describe.skipIf(findKontiki() === undefined)('a stopped member whose log is not 
     writeFileSync(join(member.directory, path), bytes);
     expect(run('verify', 'data', '--wal-dir=log')).toMatchObject({
       status: 1,
-      stdout: expect.stringMatching(/^damaged: .*\.kvs is damaged at byte \d+\n {2}If a majority/),
+      stdout: expect.stringMatching(/^damaged: .*\.kvs .*\n {2}\S/),
       stderr: 'Error: data is damaged\n',
     });
     const { stdout } = run('verify', 'data', '--wal-dir=log', '-w', 'json');

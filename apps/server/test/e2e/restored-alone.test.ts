@@ -79,7 +79,8 @@ it('it refuses clients while the members of its flags run, also after a kill, an
     await expectRefusal(first, 'restored_alone');
   }
   expect(first.log(1e6)).toMatch(new RegExp(`restored alone.*${others[0]!.peerUrl}.*stop the other members`));
-  expect(await ctl(first, 'doctor', '--command-timeout=5s')).toMatch(/CRITICAL: .* refuses clients/);
+  const { findings } = JSON.parse(await ctl(first, 'doctor', '--command-timeout=5s', '--write-out=json'));
+  expect(findings).toContainEqual(expect.objectContaining({ rule: 'member-isolated', severity: 'critical' }));
   await others[0]!.kill();
   await first.ready();
   await first.kill();

@@ -122,7 +122,7 @@ it('a promise from apply is a type error, and stops the member', async () => {
   const stateMachine = { snapshot: () => list.snapshot(), restore: () => {}, apply: () => Promise.resolve(1) };
   // @ts-expect-error
   const node = cluster.keep(await startRaftNode({ ...cluster.optionsOf(1n), peers: cluster.peersOf(1), stateMachine }));
-  const failure = expect(node.closed).rejects.toThrow(/stateMachine.apply must be synchronous.*applyBatch/);
+  const failure = expect(node.closed).rejects.toMatchObject({ code: 'APPLY_FAILED' });
   await expect(node.propose(encode('a'))).rejects.toMatchObject({ code: 'STOPPED' });
   await failure;
 });

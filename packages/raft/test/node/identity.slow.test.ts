@@ -132,7 +132,7 @@ it('a copy of a directory is refused beside the original, and after it', async (
 
   const elsewhere = { ...cluster.peersOf(1, 2), 3: cluster.peersOf(5)[5]! };
   const live = await cluster.start(3n, { directory: cluster.path('live'), peers: elsewhere });
-  await expect(live.node.closed).rejects.toThrow(/copy of its directory/);
+  await expect(live.node.closed).rejects.toMatchObject({ code: 'LOG_LOST' });
   expect(await three.node.propose(encode('b'))).toBe(2);
 
   await three.node.close();
