@@ -75,3 +75,25 @@ it.each([
   });
   expect(await keysOf('memory:2379')).toEqual(['app/a', 'b/b']);
 });
+
+it('copies keys in transactions, which get smaller when the destination refuses them', async () => {
+  const { client, other } = useMemoryClusters();
+  const keys = Array.from({ length: 1100 }, (_, i) => `k${1000 + i}`);
+  await fill(client, keys);
+  void mirror('other:2379 --max-txn-ops=0');
+  await becomes(keys);
+  // Halves of a page of 1,000 keys, until they are within the limit of 128.
+  expect((await other.put('end', '')).revision).toBe(1 + 9 + 1);
+});
+
+it('copies large values in transactions of a bounded size', async () => {
+  const { client, other } = useMemoryClusters();
+  const sizes = { a: 100_000, b: 100_000, c: 100_000, d: 1_500_000, e: 1 };
+  for (const [key, size] of Object.entries(sizes)) await client.put(key, 'v'.repeat(size));
+  void mirror('other:2379');
+  await becomes(Object.keys(sizes));
+  const copies = await Promise.all(Object.keys(sizes).map((key) => other.get(key)));
+  expect(copies.map((kv) => [kv!.modRevision, kv!.value.length])).toEqual(
+    Object.values(sizes).map((size, i) => [[2, 2, 3, 4, 5][i], size]),
+  );
+});
