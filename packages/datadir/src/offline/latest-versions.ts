@@ -8,6 +8,7 @@
  *   pass 2:  the other quarter      pass 3:  the other half
  */
 
+import { totalmem } from 'node:os';
 import { KeyValueTag } from '@kontiki/proto/tags';
 import { VarintReader } from '@kontiki/std';
 import { OfflineError } from '../errors.js';
@@ -15,8 +16,10 @@ import { hashKey, HASH_WORDS as WORDS } from './key-hash.js';
 
 const varint = new VarintReader();
 
-/** Maximum size of the table: 42 MB. */
-const MAX_SLOTS = 1 << 21;
+const SLOT_BYTES = 4 * (WORDS + 1);
+/** The table may grow to this share of the memory, and always to 42 MB. */
+const MEMORY_SHARE = 1 / 16;
+const [LEAST_MAX_SLOTS, GREATEST_MAX_SLOTS] = [1 << 21, 1 << 27];
 const FIRST_SLOTS = 1 << 6;
 /** Maximum share of used slots; above it lookups become slow. */
 const MAX_LOAD = 0.8;
@@ -43,7 +46,7 @@ export class LatestVersions {
   #used = 0;
 
   /** @param maxSlots  a power of two; memory is 20 bytes for each */
-  constructor(maxSlots: number = MAX_SLOTS) {
+  constructor(maxSlots: number = maxSlotsFor(Math.min(totalmem(), process.constrainedMemory() || Infinity))) {
     this.#maxSlots = maxSlots;
     this.#allocate(Math.min(FIRST_SLOTS, maxSlots));
   }
@@ -122,6 +125,11 @@ export class LatestVersions {
     this.#numbers = new Uint32Array(slots);
     this.#used = 0;
   }
+}
+
+function maxSlotsFor(memoryBytes: number): number {
+  const slots = 2 ** Math.floor(Math.log2((memoryBytes * MEMORY_SHARE) / SLOT_BYTES));
+  return Math.min(Math.max(slots, LEAST_MAX_SLOTS), GREATEST_MAX_SLOTS);
 }
 
 function isIn(high: number, { prefix, bits }: Share): boolean {
