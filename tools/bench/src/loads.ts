@@ -8,6 +8,7 @@ import { failOver } from './loads/fail-over.js';
 import { h2loadLoad } from './loads/h2load-load.js';
 import { KUBERNETES_CLUSTERS, kubernetesTraffic } from './loads/kubernetes-traffic.js';
 import { largeStore } from './loads/large-store.js';
+import { manyKeys } from './loads/many-keys.js';
 import { onVolumes, SLOW_VOLUME, VOLUME } from './loads/network-volumes.js';
 import { readThenCommit } from './loads/read-then-commit.js';
 import { replaceMember } from './loads/replace-member.js';
@@ -26,6 +27,7 @@ export const loads: readonly Load[] = [
   replaceMember,
   snapshots,
   ctlGet,
+  manyKeys,
   everyday,
   ...[false, true].flatMap((hasTls) => KUBERNETES_CLUSTERS.map((cluster) => kubernetesTraffic(cluster, hasTls))),
   failOver,
