@@ -3,6 +3,8 @@ import { Exit, ExitCode } from '../process/exit.js';
 import type { Host } from '../process/host.js';
 
 const MAX_NAMED_KEYS = 100;
+const GAP =
+  'A compaction has removed revisions while the command ran. A key that another client made and deleted again in them may be back';
 
 /** Says what was and was not written. @throws Exit unless the action is complete */
 export function printReport(
@@ -10,7 +12,7 @@ export function printReport(
   { stdout, stderr }: Pick<Host, 'stdout' | 'stderr'>,
   action: 'import' | 'restore' | 'undo' = 'import',
 ): void {
-  const { ending, done, total, unknown, changed, changedSince } = report;
+  const { ending, done, total, unknown, changed, changedSince, hasGap } = report;
   const list = (title: string, keys: readonly Key[]): void => {
     if (keys.length === 0) return;
     const lines = keys.slice(0, MAX_NAMED_KEYS).map((key) => `  ${showKey(key)}\n`);
@@ -29,13 +31,18 @@ export function printReport(
     changed.flatMap(({ key, reason }) => (reason === 'unknown' ? [key] : [])),
   );
   list('Keys that another client has changed after they were written', changedSince ?? []);
-  if (changedSince === undefined && done > 0) stderr.write('The written keys could not be read again to check them\n');
+  if (hasGap) stderr.write(`${GAP}\n`);
+  else if (changedSince === undefined && done > 0)
+    stderr.write('The written keys could not be read again to check them\n');
   const uncertain = unknown === 0 ? '' : `, and it is not known whether ${unknown} more were or will be`;
-  if (ending === 'complete' && unknown === 0) return stdout.write(`Wrote ${done} keys\n`);
+  if (ending === 'complete' && unknown === 0 && !hasGap) return stdout.write(`Wrote ${done} keys\n`);
   const cause = {
     failed: (report.error as Error | undefined)?.message,
     stopped: 'interrupted',
-    complete: 'the response to a write was lost: check the keys above',
+    complete:
+      unknown > 0
+        ? 'the response to a write was lost: check the keys above'
+        : 'the history has a gap: check the keys of the plan',
     changed: 'keys have changed meanwhile: --on-conflict=skip goes on without them, and overwrite with them',
   }[ending];
   const next = ending === 'changed' || ending === 'complete' ? '' : `. The same command continues the ${action}`;

@@ -114,10 +114,16 @@ it('each source takes random actions back as the model says, and keeps what othe
     expect(code === 0 || (source === 'backup' && stderr.includes('were changed after')), context).toBe(true);
 
     const isTouched = (key: string): boolean => before.some((each) => each.key === key);
+    // Without its own delete before, the others' first put is no creation.
+    const isRecreated = (key: string): boolean =>
+      before.some(
+        (each, i) => each.key === key && before.slice(0, i).some((first) => first.key === key && first.isDeletedAgain),
+      );
     const comesBack = (id: number, n: number): boolean => {
       const [isThere, isMoved] = [`a/${n}` in model, action === 'move' && source === 'history' && !isTouched(`b/${n}`)];
       if (id === ending) return false;
-      if (source === 'snapshot') return !isThere && id === 0;
+      if (source === 'snapshot')
+        return !isThere && id === 0 && !((isTouched(`a/${n}`) && action !== 'overwrite') || isRecreated(`a/${n}`));
       return !isTouched(`a/${n}`) && (id === 0 || isThere || isMoved);
     };
     const back = ids.map(comesBack);
@@ -148,6 +154,7 @@ it('kv undo takes back one delete that history names, and lists the keys that we
   const lines = (await ctl('history --prefix one/ --only-deletes')).stdout.trim().split('\n');
   expect(lines.map((line) => line.split('  ').at(-1))).toEqual([
     ...['one/d', 'one/b', 'one/c', 'one/d', 'There are no earlier deletes.'],
+    `Revision ${Number.parseInt(lines[1]!, 10)} has deleted the most keys: 3.`,
     expect.stringContaining('kv undo REVISION'),
   ]);
   const undo = `kv undo ${Number.parseInt(lines[1]!, 10)}`;
@@ -164,7 +171,21 @@ it('a snapshot brings back no key that others have deleted since the compaction'
   for (const operation of [put('late/b', 'theirs'), del('late/b')]) await write(operation);
   const { stdout } = await ctl(`kv restore --prefix late/ --snapshot ${folder}/late.db --skip-existing --apply`);
   expect(stdout).toMatch(/since the compaction.*: 1\n {2}late.b/);
+  expect(stdout).toMatch(/between the revisions \d+ and \d+ are compacted/);
   expect(await keysIn('late/')).toEqual({ a: 'old@0' });
+});
+
+it('a repeated restore from a snapshot keeps the deletes of others, and lists a key that came back after one', async () => {
+  const keys = ['again/a', 'again/b', 'again/c'];
+  await write(...keys.map((key) => put(key, 'old')));
+  await ctl(`snapshot save ${folder}/again.db`);
+  await write(...keys.map(del));
+  // The first run has written b before the others deleted it, and c just after they had made and deleted it.
+  for (const key of ['again/b', 'again/c']) for (const operation of [put(key, 'old'), del(key)]) await write(operation);
+  await write(put('again/c', 'old'));
+  const { stdout } = await ctl(`kv restore --prefix again/ --snapshot ${folder}/again.db --skip-existing --apply`);
+  expect(stdout).toMatch(/deleted again after the snapshot: 2\n {2}again.b\n {2}again.c\n/);
+  expect(await keysIn('again/')).toEqual({ a: 'old@0', c: 'old@0' });
 });
 
 it('diff and plans show the changed line, put losses first, and mark what they cut', async () => {

@@ -1,10 +1,10 @@
 /* The plans that give keys earlier values: from the history of the cluster, a backup or a snapshot. */
 import type { Key } from '../bytes.js';
-import { findDeleted } from '../history/replay.js';
+import { currentRevision, findDeleted } from '../history/replay.js';
 import type { Store, StoredKey } from '../store.js';
 import { type Change, type ComparedPlan, changeOf, countsOf, isStep } from './compare.js';
 import { type ActionOptions, isOversized, type Limits, planOf, readLimits, type Step } from './plan.js';
-import { foldersOf, readSelection, type Selected } from './selection.js';
+import { foldersOf, rangeOf, readSelection, type Selected } from './selection.js';
 import { checkLeases, fitsRequest } from './trial.js';
 
 /** What a restore needs of an earlier version of a key. */
@@ -29,6 +29,8 @@ export interface Restore extends LeaseChoices {
   readonly skipsExisting?: boolean;
   /** The revision at which the user has seen the plan. Keys that were touched after it are left as they are. */
   readonly seenAt?: number;
+  /** In its place: the revision of the source. Keys that were made and deleted again after it are left as they are. */
+  readonly savedAt?: number;
 }
 
 /** The keys that need a choice, or that cannot be restored. */
@@ -64,14 +66,19 @@ export interface RestoreOptions extends ActionOptions {
  * @throws TransferError, CompactedError, the errors of the store, or the reason of the signal
  */
 export async function planRestore(store: Store, restore: Restore, options: RestoreOptions = {}): Promise<RestorePlan> {
-  const { selection, deletesLater, skipsExisting, seenAt } = restore;
+  const { selection, deletesLater, skipsExisting, seenAt, savedAt } = restore;
+  const since = seenAt ?? savedAt;
+  const untouchedAt = since && selection[0] && (await currentRevision(store, rangeOf(selection[0]).from || '\0'));
   const { earlier, present, limits, ...found } = await compareRestore(store, restore, options);
-  const steps = found.changes.filter(isStep);
   const touched = new Set<Key>();
-  if (seenAt !== undefined) {
-    for (const { key } of steps) if ((present.get(key)?.modRevision ?? 0) > seenAt) touched.add(key);
-    const absent = new Map(steps.flatMap(({ key }) => (present.has(key) ? [] : [[key, seenAt] as const])));
-    for (const key of await findDeleted(store, absent, options)) touched.add(key);
+  if (since !== undefined) {
+    for (const { key } of seenAt === undefined ? [] : found.changes.filter(isStep))
+      if ((present.get(key)?.modRevision ?? 0) > since) touched.add(key);
+    // A run that was killed may have brought back an equal key just after others had deleted it.
+    const doubtful = found.changes.filter(({ kind }) => kind === 'new' || (kind === 'equal' && skipsExisting));
+    const reading = { ...options, isOnlyAgain: seenAt === undefined };
+    for (const key of await findDeleted(store, new Map(doubtful.map(({ key }) => [key, since])), reading))
+      touched.add(key);
   }
   const changes = found.changes.filter(({ key, kind }) => !touched.has(key) && !(skipsExisting && kind === 'changed'));
   const plan = await planChanges(store, limits, { ...found, changes }, { ...restore, ...options });
@@ -85,7 +92,7 @@ export async function planRestore(store: Store, restore: Restore, options: Resto
     ...plan,
     counts: countsOf(found.changes.filter(({ key }) => !touched.has(key))),
     changedSince: [...touched].sort(),
-    untouchedAt: seenAt,
+    untouchedAt,
     equal,
     folders: deletesLater ? foldersOf(selection) : [],
     stepFor: (key) => (existed.has(key) ? undefined : { key, value: undefined, expected: 'any' }),

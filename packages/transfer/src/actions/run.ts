@@ -48,6 +48,8 @@ export interface Report {
   readonly unknown: number;
   /** Keys that are done, and that others have changed afterwards; `undefined` if the store could not be read at the end. */
   readonly changedSince: readonly Key[] | undefined;
+  /** Whether a compaction during the action has hidden which keys others have made and deleted again. */
+  readonly hasGap: boolean;
   readonly doneSteps: readonly DoneStep[];
   readonly leftSteps: readonly Step[];
   /** Whether the user has agreed to leave out keys that others change. */
@@ -155,6 +157,7 @@ class Run {
       changed: this.#changed,
       unknown: countOf(open.filter(({ isUncertain }) => isUncertain)),
       changedSince,
+      hasGap: !this.#deletions.isComplete,
       doneSteps: this.#done,
       leftSteps,
       skipsChanged: this.#skipsChanged,

@@ -223,7 +223,12 @@ it('writes its plan after a compaction, and says that it could not check the key
     .put([['b', '1']])
     .put([['b', '2']])
     .put([['b', '3']]).revision;
-  expect(await runPlan(store, plan)).toMatchObject({ ending: 'complete', done: 3, changedSince: undefined });
+  expect(await runPlan(store, plan)).toMatchObject({
+    ending: 'complete',
+    done: 3,
+    changedSince: undefined,
+    hasGap: true,
+  });
 });
 
 it.each(['never', 'before the plan', 'after the plan'])(

@@ -111,16 +111,19 @@ export class KeysHistory {
  * no read shows.
  *
  * @param since  the revision for each key
+ * @param options.isOnlyAgain  whether a delete counts only if the key was also created after that revision
  */
 export async function findDeleted(
   store: History & Pick<Store, 'range'>,
   since: ReadonlyMap<Key, number>,
-  options: ReplayOptions,
+  { isOnlyAgain = false, ...options }: ReplayOptions & { readonly isOnlyAgain?: boolean },
 ): Promise<ReadonlySet<Key>> {
-  const deleted = new Set<Key>();
+  const [created, deleted] = [new Set<Key>(), new Set<Key>()];
   const oldest = [...since.values()].reduce((a, b) => Math.min(a, b), Infinity);
   await new KeysHistory(store, since.keys()).replayAfter(oldest, options, ({ key, kind, revision }) => {
-    if (kind === 'deleted' && revision > (since.get(key) ?? Infinity)) deleted.add(key);
+    if (revision <= (since.get(key) ?? Infinity)) return;
+    if (kind === 'created') created.add(key);
+    else if (kind === 'deleted' && (!isOnlyAgain || created.has(key))) deleted.add(key);
   });
   return deleted;
 }

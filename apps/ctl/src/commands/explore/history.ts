@@ -10,6 +10,7 @@ import { exitWith, withSession } from '../with-session.js';
 /** The authors of a page are searched together. It ends at either limit. */
 const PAGE_REVISIONS = 200;
 const PAGE_CHANGES = 10_000;
+const NO_REVISION = { revision: 0, count: 0 };
 const MISSING = {
   unsupported: 'No authors: etcd, and Kontiki 0.6.0 or earlier, do not tell them.',
   permission: 'No authors: only users with the role root may read the audit log.',
@@ -32,12 +33,16 @@ export const history: Run = async (invocation) => {
     const origins = openOrigins(session, limited.timeoutMs);
     let count = 0;
     let last: KeyChange | undefined;
+    let [current, largest] = [NO_REVISION, NO_REVISION];
     while (!next.done && count < limit) {
       const page: KeyChange[] = [];
       const revisions = new Set<number>();
       while (!next.done && count < limit && page.length < PAGE_CHANGES && revisions.size < PAGE_REVISIONS) {
         page.push(next.value);
-        revisions.add(next.value.revision);
+        const { revision } = next.value;
+        revisions.add(revision);
+        current = { revision, count: current.revision === revision ? current.count + 1 : 1 };
+        if (current.count > largest.count) largest = current;
         count++;
         next = await read();
       }
@@ -62,6 +67,8 @@ export const history: Run = async (invocation) => {
     if (end?.endsWithKept && last!.revision < end.oldest)
       say(`To read or restore the value of revision ${last!.revision}, use --rev ${end.oldest}.`);
     const hint = `To take a change back: ${host.name} kv undo REVISION`;
+    if (hasOnlyDeletes && end !== undefined && largest.count > 1)
+      say(`Revision ${largest.revision} has deleted the most keys: ${largest.count}.`);
     if (hasOnlyDeletes && count > 0) say(hint);
     if (!host.stderr.isTerminal) return;
     if (count === 0 && 'key' in target) host.stderr.write('For the keys in a folder, add --prefix.\n');

@@ -29,23 +29,31 @@ export const restore: Run = async (invocation) => {
 
   await withSession(invocation, async (connected) => {
     const store = connectedStore(connected, flags);
+    let seenAt: number | undefined;
     const { count, counts, later, leased, expired, tooLarge } = await carryOut(invocation, store, {
       name: 'restore',
       onConflict,
       async plan(options) {
-        const seenAt = snapshot && skipsExisting ? await compactedAfter(store, target, snapshot.revision) : undefined;
-        return planRestore(store, { ...choices, ...(seenAt !== undefined && { seenAt }) }, options);
+        if (snapshot === undefined || !skipsExisting) return planRestore(store, choices, options);
+        seenAt = await compactedAfter(store, target, snapshot.revision);
+        const since = seenAt === undefined ? { savedAt: snapshot.revision } : { seenAt };
+        return planRestore(store, { ...choices, ...since }, options);
       },
       async remedyFor(error) {
         if (!failedWith(error, 'Compacted')) return '';
         const oldest = await oldestRevision(store, target, revision);
         return `${oldest === undefined ? '' : `. The history begins at revision ${oldest}`}${afterCompaction(host.name)}`;
       },
-      notesOn: ({ later, counts: { changed }, changedSince }) => [
+      notesOn: ({ later, counts: { changed, new: missing }, changedSince }) => [
         ...keyList(
-          'Left as they are, because they have changed since the compaction; "kv undo" takes such a change back',
+          seenAt === undefined
+            ? 'Left as they are, because they were made and deleted again after the snapshot'
+            : `Left as they are, because they have changed since the compaction at revision ${seenAt}`,
           changedSince,
         ),
+        ...(snapshot && skipsExisting && missing + changedSince.length > 0
+          ? [limitsOfSnapshot(snapshot.revision, seenAt, host.name)]
+          : []),
         ...(later > 0 && !deletesLater && !skipsExisting
           ? [`Newer keys that are kept without --delete-newer: ${later}`]
           : []),
@@ -61,6 +69,15 @@ export const restore: Run = async (invocation) => {
       host.stderr.write(`"${host.name} history" lists the changes of these keys, and "kv undo" takes one back.\n`);
   });
 };
+
+/** What a restore of the missing keys cannot know. @param compactedAt  of a compaction after the snapshot */
+function limitsOfSnapshot(revision: number, compactedAt: number | undefined, program: string): string {
+  const undo = `"${program} history --only-deletes" finds it, and "kv undo" takes back only that one, with the newest values`;
+  return compactedAt === undefined
+    ? `Keys that were deleted on purpose after revision ${revision} come back too. For one mistaken delete, ${undo}`
+    : `The changes between the revisions ${revision} and ${compactedAt} are compacted: keys that were deleted on purpose then come back, ` +
+        `values that were written then are lost, and keys that were created then stay missing\nFor a later delete, ${undo}`;
+}
 
 async function readSnapshot(
   invocation: Invocation,
