@@ -201,6 +201,7 @@ describe('credentials', () => {
 
   it.each<[string, (text: string) => string | Buffer]>([
     ['in UTF-16', (text) => Buffer.from(`\ufeff${text}`, 'utf16le')],
+    ['in UTF-16 with wide spaces', (text) => Buffer.from(`\ufeff${text.replaceAll('\n', '\n\u2003')}`, 'utf16le')],
     ['in UTF-16 without a byte-order mark', (text) => Buffer.from(text, 'utf16le').swap16()],
     ['with NUL and invalid UTF-8 around them', (text) => Buffer.from(`a\0b\0\xff\n${text}\0`, 'latin1')],
     ['with a byte-order mark and CRLF', (text) => `\ufeff${text.replaceAll('\n', '\r\n')}`],

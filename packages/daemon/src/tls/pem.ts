@@ -17,13 +17,13 @@ const HEADER = /^[\w-]+:.*$/gm;
 const LINE = 64;
 
 /**
- * The ASCII characters of a PEM file, with LF. Its blocks have no others, so its encoding does not matter: what tools
+ * The printable ASCII characters of a PEM file, with LF. Its blocks have no others, so its encoding does not matter: what tools
  * write around them may be anything, and UTF-16 only adds zeros and a byte-order mark.
  */
 export function pemText(bytes: Uint8Array): string {
   return Buffer.from(bytes)
     .toString('latin1')
-    .replace(/[\0\x80-\xff]/g, '')
+    .replace(/[^\t\n\r -~]/g, '')
     .replace(/\r\n?/g, '\n');
 }
 
