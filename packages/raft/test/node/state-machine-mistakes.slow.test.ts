@@ -1,5 +1,5 @@
 import { inspect } from 'node:util';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { type RaftNode, type RaftNodeOptions, type SnapshotContent, startRaftNode } from '../../src/node/index.js';
 import { StoredList } from './stored-list.js';
 import { encode, TestCluster } from './test-cluster.js';
@@ -23,7 +23,7 @@ async function start(stateMachine: object, options: Partial<RaftNodeOptions<numb
 async function writeSnapshot(stateMachine: object = new WordList()): Promise<number> {
   const node = await start(stateMachine, { snapshotEveryEntries: 2, catchUpEntries: 0 });
   let count = 0;
-  while (count < 3 || node.status().first < 3) await node.propose(encode(`word ${count++}`));
+  while (node.status().first < 6) await node.propose(encode(`word ${count++}`));
   await node.close();
   return count;
 }
@@ -118,6 +118,33 @@ it('members may share an empty state until a command changes it', async () => {
   const failure = Promise.race(members.map(({ node }) => node.closed)).catch((error: unknown) => error);
   await expect(members[0]!.node.propose(encode('a'))).rejects.toThrow();
   expect(await failure).toMatchObject({ code: 'APPLY_FAILED', message: USED.message });
+});
+
+it('members stop before a command is applied twice to a variable that their state machines share', async () => {
+  let text = '';
+  const stateMachine = () => ({ apply: () => (text += 'x').length, snapshot: () => encode(text), restore() {} });
+  const members = await Promise.all([1n, 2n].map((id) => cluster.start(id, { stateMachine: stateMachine() } as never)));
+  const failure = Promise.race(members.map(({ node }) => node.closed)).catch((error: unknown) => error);
+  members[0]!.node.propose(encode('a')).catch(() => {});
+  await vi.waitUntil(() => text !== '', { timeout: 20_000 });
+  expect([await failure, text]).toMatchObject([{ code: 'APPLY_FAILED', message: USED.message }, 'x']);
+});
+
+it('refuses a restore that reads the snapshot and leaves the state empty, and loses nothing', async () => {
+  const list = (isAssigned: boolean) => {
+    let words: string[] = [];
+    return {
+      apply: (command: Uint8Array) => words.push(command.toString()),
+      snapshot: () => encode(JSON.stringify(words)),
+      async restore(snapshot: SnapshotContent) {
+        const read = JSON.parse(await snapshot.text());
+        if (isAssigned) words = read;
+      },
+    };
+  };
+  const count = await writeSnapshot(list(false));
+  await expect(start(list(false))).rejects.toThrow('still empty');
+  expect(await (await start(list(true))).propose(encode('last'))).toBe(count + 1);
 });
 
 it('needs no reading of an empty snapshot', async () => {

@@ -16,6 +16,9 @@ interface Usage {
 
 const usages: WeakMap<object, Usage> = new WeakMap();
 
+/** The states of the members that run in this process. */
+const running: Set<MemoryState<unknown>> = new Set();
+
 /** By directory, a checksum of the state that its last member in this process has changed and left. */
 const leftStates: Map<string, string> = new Map();
 const MAX_LEFT_STATES = 1_000;
@@ -24,6 +27,9 @@ const REMEDY = 'create a new state machine, with an empty state, for each call o
 const RESTORE_REMEDY =
   'it must read what stateMachine.snapshot returns. Note that JSON.stringify makes {} of a Map or Set, so pass [...map]';
 const SHARED = `another member uses this stateMachine: ${REMEDY}`;
+const STILL_EMPTY =
+  'stateMachine.restore has read a snapshot with data, and the state is still empty: it must replace the state that ' +
+  'stateMachine.snapshot returns, and not a new variable';
 
 /**
  * A {@link ReplicatedStateMachine} that a member has claimed. A member applies its log from the last snapshot on, so a
@@ -34,6 +40,7 @@ export class MemoryState<Result> {
   readonly #usage: Usage;
   /** Set if the member has started with an empty state. */
   #directory: string | undefined;
+  #isUntouched = true;
 
   /** @throws RaftError INVALID_OPTIONS if a member has the state, or has changed it; APPLY_FAILED if `snapshot` gives no bytes */
   constructor(stateMachine: ReplicatedStateMachine<Result>) {
@@ -51,6 +58,7 @@ export class MemoryState<Result> {
       throw invalid(`this stateMachine has applied commands, and would get them again: ${REMEDY}`);
     usage.claims++;
     usages.set(stateMachine, usage);
+    running.add(this);
   }
 
   /** For a start that has no snapshot to replace the state. @throws RaftError INVALID_OPTIONS */
@@ -84,6 +92,8 @@ export class MemoryState<Result> {
   }
 
   apply(command: Uint8Array, index: LogIndex): Result {
+    if (this.#isUntouched && this.#isChangedByOther()) throw invalid(SHARED);
+    this.#isUntouched = false;
     this.#usage.hasApplied = true;
     const result = this.#stateMachine.apply(command, index);
     if (this.#usage.claims > 1 && !this.#isInitial()) throw invalid(SHARED);
@@ -96,7 +106,14 @@ export class MemoryState<Result> {
 
   restore(snapshot: SnapshotContent): Promise<void> {
     this.#usage.hasRestored = true;
+    this.#isUntouched = false;
     return this.#restore(snapshot, 'a snapshot');
+  }
+
+  /** The next snapshot would make the loss permanent. @throws RaftError APPLY_FAILED */
+  checkRestored(snapshotBytes: number): void {
+    if (snapshotBytes > (this.#usage.initial?.length ?? Infinity) && this.#isInitial())
+      throw new RaftError('APPLY_FAILED', STILL_EMPTY);
   }
 
   async #restore(snapshot: SnapshotContent, name: string): Promise<void> {
@@ -111,12 +128,21 @@ export class MemoryState<Result> {
   /** Must be called once, when the member has stopped or its start has failed. */
   release(): void {
     this.#usage.claims--;
+    running.delete(this);
     const { initial } = this.#usage;
     if (this.#directory === undefined || initial === undefined) return;
     const left = copyOfState(this.#stateMachine);
     if (left === undefined || equals(left, initial)) return;
     if (leftStates.size >= MAX_LEFT_STATES) leftStates.delete(leftStates.keys().next().value!);
     leftStates.set(this.#directory, checksumOf(left));
+  }
+
+  /** Whether the state has changed without this member, to that of another one: both close over the same variable. */
+  #isChangedByOther(): boolean {
+    const others = [...running].filter((other) => !other.#isUntouched);
+    if (others.length === 0 || this.#usage.initial === undefined || this.#isInitial()) return false;
+    const own = copyOfState(this.#stateMachine) ?? new Uint8Array();
+    return others.some((other) => equals(own, copyOfState(other.#stateMachine) ?? new Uint8Array()));
   }
 
   #isInitial(): boolean {

@@ -19,7 +19,7 @@ import { withText } from '../text-bytes.js';
 import { CapturedSnapshot } from './captured-snapshot.js';
 import { checkSnapshot } from './check-snapshot.js';
 import type { DiskState } from './disk-state.js';
-import { copyOfState } from './memory-state.js';
+import { copyOfState, MemoryState } from './memory-state.js';
 import { restoreFrom } from './restore-from.js';
 import { StateCopy } from './state-copy.js';
 
@@ -208,12 +208,14 @@ export class NodeStateMachine<Result> implements AsyncStateMachine<unknown> {
       this.records = NodeRecords.decode(await blocks.read());
       this.index = index;
       if (disk !== undefined) await disk.restore(blocks.rest(), index);
-      else
-        await restoreFrom(
+      else {
+        const bytes = await restoreFrom(
           blocks.rest(),
           (content) => stateMachine.restore(content, index),
           () => copyOfState(stateMachine),
         );
+        if (stateMachine instanceof MemoryState) stateMachine.checkRestored(bytes);
+      }
     } finally {
       await blocks.close();
     }

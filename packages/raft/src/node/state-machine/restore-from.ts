@@ -11,13 +11,15 @@ const UNREAD =
  * Calls the `restore` of a state machine, and checks that it has read the chunks, or has ended its loop over them.
  *
  * @param currentState  a state that equals the snapshot need not read it
+ * @returns the number of bytes that it has read
  * @throws RaftError APPLY_FAILED if it has not; the error of `restore`, or of the chunks
  */
 export async function restoreFrom(
   chunks: AsyncGenerator<Uint8Array, void, undefined>,
   restore: (content: SnapshotContent) => Promise<void> | void,
   currentState: () => Uint8Array | undefined = () => undefined,
-): Promise<void> {
+): Promise<number> {
+  let readBytes = 0;
   let [hasRead, hasReturned, isUnread] = [false, false, false];
   let failure: { readonly error: unknown } | undefined;
   const iterator: AsyncIterableIterator<Uint8Array> = {
@@ -27,6 +29,7 @@ export async function restoreFrom(
         const next = await chunks.next();
         if (hasReturned && next.done !== true && next.value.length > 0) isUnread = true;
         hasRead = true;
+        readBytes += next.value?.length ?? 0;
         // A read that was not awaited never ends: an end would pass a part for the whole, and nobody handles an error.
         if (isUnread) return new Promise<never>(() => {});
         return next.done === true ? next : { done: false, value: withText(next.value) };
@@ -55,4 +58,5 @@ export async function restoreFrom(
   isUnread ||= skippedBytes > 0 && rest?.length !== 0;
   if (failure !== undefined) throw failure.error;
   if (isUnread) throw new RaftError('APPLY_FAILED', UNREAD);
+  return readBytes;
 }
