@@ -185,6 +185,7 @@ it('a repeated restore from a snapshot keeps the deletes of others, and lists a 
   await write(put('again/c', 'old'));
   const { stdout } = await ctl(`kv restore --prefix again/ --snapshot ${folder}/again.db --skip-existing --apply`);
   expect(stdout).toMatch(/deleted again after the snapshot: 2\n {2}again.b\n {2}again.c\n/);
+  expect(stdout).toMatch(/interrupted run.*: 1\n {2}again.c\n/);
   expect(await keysIn('again/')).toEqual({ a: 'old@0', c: 'old@0' });
 });
 

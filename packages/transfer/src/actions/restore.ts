@@ -52,6 +52,8 @@ export interface Comparison extends LeftOut {
 export interface RestorePlan extends ComparedPlan, LeftOut {
   /** The keys that others have touched since, and that are left as they are. */
   readonly changedSince: readonly Key[];
+  /** Those of them that have their earlier value after a later delete, as a killed run may leave them. */
+  readonly reappeared: readonly Key[];
 }
 
 export interface RestoreOptions extends ActionOptions {
@@ -92,6 +94,7 @@ export async function planRestore(store: Store, restore: Restore, options: Resto
     ...plan,
     counts: countsOf(found.changes.filter(({ key }) => !touched.has(key))),
     changedSince: [...touched].sort(),
+    reappeared: found.changes.flatMap(({ key, kind }) => (kind === 'equal' && touched.has(key) ? key : [])),
     untouchedAt,
     equal,
     folders: deletesLater ? foldersOf(selection) : [],
@@ -172,7 +175,7 @@ export async function planChanges(
   limits: Limits,
   { changes, ...found }: Comparison,
   { grantLease, onCompared, ...options }: RestoreOptions & LeaseChoices,
-): Promise<Omit<RestorePlan, 'changedSince'>> {
+): Promise<Omit<RestorePlan, 'changedSince' | 'reappeared'>> {
   onCompared?.(found);
   const plan = planOf(inOrderOfWriting(changes.filter(isStep)), limits);
   await checkLeases(store, plan.steps, limits, options);

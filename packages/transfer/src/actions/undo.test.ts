@@ -214,7 +214,11 @@ it('lists such a key in the next run, if it is killed in between', async () => {
   const { store, writes, plan } = await plannedUndo(3);
   store.put([['a/1001', 'theirs']]).delete('a/1001');
   store.commit(transactionOf(plan.steps));
-  expect(await planUndo(store, { writes, ...CHOICES })).toMatchObject({ count: 0, changedSince: ['a/1001'] });
+  expect(await planUndo(store, { writes, ...CHOICES })).toMatchObject({
+    count: 0,
+    changedSince: ['a/1001'],
+    reappeared: ['a/1001'],
+  });
 });
 
 it('writes its plan after a compaction, and says that it could not check the keys', async () => {

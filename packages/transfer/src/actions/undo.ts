@@ -101,7 +101,7 @@ export async function planUndo(store: Store, undo: Undo, options: RestoreOptions
     for (const [key, { kind, revision }] of written) if (kind === 'deleted') deletedAt.set(key, revision);
     const touched = await findDeleted(store, deletedAt, options);
     const earlier: StoredKey[] = [];
-    const changedSince: Key[] = [];
+    const [changedSince, reappeared]: [Key[], Key[]] = [[], []];
     for (const [key, { kind, revision, before }] of written) {
       const kv = present.get(key);
       if (kind === 'deleted' ? !kv && !touched.has(key) : kv?.modRevision === revision) {
@@ -111,6 +111,7 @@ export async function planUndo(store: Store, undo: Undo, options: RestoreOptions
         if (kv !== undefined) earlier.push(kv);
       } else {
         changedSince.push(key);
+        if (kv !== undefined && touched.has(key) && kv.value === before?.value) reappeared.push(key);
         present.delete(key);
       }
     }
@@ -118,7 +119,7 @@ export async function planUndo(store: Store, undo: Undo, options: RestoreOptions
     const found = await compareStates(store, states, options);
     const { changes, kept } = guardMoved(found.changes, written, present);
     const plan = await planChanges(store, limits, { ...found, changes }, { ...undo, ...options });
-    return { ...plan, changedSince: changedSince.sort(), kept, untouchedAt };
+    return { ...plan, changedSince: changedSince.sort(), reappeared, kept, untouchedAt };
   } catch (error) {
     throw explained(error);
   }

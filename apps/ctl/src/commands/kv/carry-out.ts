@@ -82,6 +82,10 @@ export async function carryOut<Plan extends RestorePlan>(
     ),
     ...keyList('Left out, because they are too near the request limit', tooLarge),
     ...action.notesOn(plan),
+    ...keyList(
+      'Back with their earlier value, although they were deleted again in between. If an interrupted run wrote them, delete them',
+      plan.reappeared,
+    ),
     `${counts.new} to create, ${changed} to change, ${counts.deleted} to delete, ${counts.equal} equal`,
   ];
   if (plan.count === 0) lines.push('There is nothing to write');
