@@ -15,6 +15,8 @@ export class Deletions {
   readonly #keys: ReadonlySet<Key>;
   readonly #history: KeysHistory;
   #readUntil: number;
+  /** Whether the response to the last write has shown that there is nothing to read. */
+  #isCurrent = false;
 
   constructor(store: Store, { untouchedAt, steps }: Plan) {
     this.#keys = new Set(untouchedAt === undefined ? [] : steps.filter(mustBeUntouched).map(({ key }) => key));
@@ -24,11 +26,15 @@ export class Deletions {
 
   /** A revision of the action itself needs no reading. */
   skip(revision: number): void {
-    if (revision === this.#readUntil + 1) this.#readUntil = revision;
+    this.#isCurrent = revision === this.#readUntil + 1;
+    if (this.#isCurrent) this.#readUntil = revision;
   }
 
   /** Reads the history up to the present. @throws TransferError, or the errors of the store */
   async read(): Promise<void> {
+    const wasCurrent = this.#isCurrent;
+    this.#isCurrent = false;
+    if (wasCurrent) return;
     try {
       const last = await this.#history.replayAfter(this.#readUntil, {}, ({ key, kind, revision }) => {
         if (kind === 'deleted' && this.#keys.has(key) && !this.revisions.has(key)) this.revisions.set(key, revision);

@@ -254,3 +254,13 @@ it.each(['never', 'before the plan', 'after the plan'])(
     expect(Object.fromEntries(store.content)).toEqual(expected);
   },
 );
+
+it.each([
+  ['a/1000', ['a/1000']],
+  ['other', []],
+])('lists the keys that were written again during the run, if others write %s', async (key, changedSince) => {
+  const { store, plan } = await plannedUndo(300, ([first]) => {
+    if (first === 'put a/1128') store.put([[key, 'theirs']]);
+  });
+  expect(await runPlan(store, plan)).toMatchObject({ ending: 'complete', changedSince });
+});

@@ -1,4 +1,5 @@
 import type { Key } from '../bytes.js';
+import { currentRevision } from '../history/replay.js';
 import type { Store } from '../store.js';
 import type { ActionOptions, Plan, Step } from './plan.js';
 import { type ChangedKey, type DoneStep, review } from './review.js';
@@ -14,6 +15,7 @@ export async function findChangedSince(
   { done, open }: { readonly done: readonly DoneStep[]; readonly open: readonly Step[] },
   { onProgress }: ActionOptions,
 ): Promise<readonly Key[]> {
+  if (await isOnlyWriter(store, done)) return [];
   const keys: Key[] = [];
   // In a move into its own folder, a key that is included later can get the name that another one has left.
   const taken = [...done.map(({ step }) => step), ...open.filter(({ isUncertain }) => isUncertain)];
@@ -29,6 +31,16 @@ export async function findChangedSince(
     onProgress?.('verifying', Math.min(at + maxTxnOps, done.length), done.length);
   }
   return keys;
+}
+
+/** Whether the action has made every revision since its first one. */
+async function isOnlyWriter(store: Store, done: readonly DoneStep[]): Promise<boolean> {
+  // The revision of these may be another client's: the delete of a range that is already empty makes none.
+  if (done.length === 0 || done.some(({ isFound, step }) => isFound || step.isUncertain || step.range || step.source))
+    return false;
+  const revisions = new Set(done.map(({ revision }) => revision));
+  const first = [...revisions].reduce((a, b) => Math.min(a, b));
+  return (await currentRevision(store, done[0]!.step.key)) === first + revisions.size - 1;
 }
 
 /** The keys that needed no step when the plan was made, and need one now. @param known  steps that are done or open */
