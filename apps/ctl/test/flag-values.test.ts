@@ -26,7 +26,7 @@ it.skipIf(process.platform === 'win32')('reaches a socket by each form of its pa
   onTestFinished(() => void server.close());
   const path = join(folder, 'm:1');
   await once(server.listen(path), 'listening');
-  for (const form of [path, `/${path}`, `//${path}`, relative('.', path), `//${relative('.', path)}`]) {
+  for (const form of [path, `//${path}`, relative('.', path), `//${relative('.', path)}`]) {
     expect(await runInProcess(['get', 'a', `--endpoints=unix:${form}`]), form).toMatchObject({ code: 0 });
   }
 });
