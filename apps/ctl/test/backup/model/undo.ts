@@ -95,10 +95,10 @@ function storeOf(cluster: ModelCluster): Store {
     },
     async *watch(_, first) {
       const versions = cluster.state.history.filter(({ modRevision }) => modRevision >= first);
-      const changes = versions.map(({ key, modRevision: revision }) => ({
+      const changes = versions.map(({ key, version, modRevision: revision }) => ({
         key,
         revision,
-        kind: 'changed' as const,
+        kind: (['deleted', 'created'] as const)[version] ?? ('changed' as const),
         size: 0,
         start: '',
       }));
