@@ -235,7 +235,7 @@ describe('deploy', () => {
     using site = await FakeSite.create();
     site.backup.problem = 'Error: /backup is damaged\nlost: revisions 3 to 4\ncan restore revisions 1 to 2';
     const file = site.bench.at('cluster/deploy.yml');
-    writeFileSync(file, readFileSync(file, 'utf8').replace('7d', '9d'));
+    writeFileSync(file, readFileSync(file, 'utf8').replace(/\b7d\b/, '9d'));
     await site.deploy();
     expect(site.output).toContain('Warning: the backup runs, but /backup is damaged');
     expect((await site.deploy()).steps).toEqual([]);
