@@ -1,7 +1,8 @@
 /*
  * The limit at which the kernel kills a process of a container: `memory.max` of cgroup v2 and `memory.limit_in_bytes`
- * of v1, of the process's group and of every group above it. `memory.high` and `memory.soft_limit_in_bytes` only make
- * the kernel reclaim pages, and `ulimit -v` limits addresses, of which V8 reserves gigabytes that it never uses.
+ * of v1, of the process's group and of every group above it. Other limits kill no process: above `memory.high` the
+ * kernel reclaims its pages and throttles it, and above `memory.soft_limit_in_bytes` it only reclaims. `ulimit -v`
+ * limits addresses, of which V8 reserves gigabytes that it never uses.
  */
 
 /**

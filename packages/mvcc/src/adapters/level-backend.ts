@@ -250,7 +250,7 @@ export class LevelBackend implements Backend, AsyncClosable {
     return this.history.bytes + this.#tables.bytes;
   }
 
-  /** Every commit is durable, with or without `sync`. */
+  /** Ignores `sync`: in LevelDB every commit is durable, but `browser-level` does not ask IndexedDB for durability. */
   commit(_options?: { readonly sync?: boolean }): Promise<void> {
     return this.#enqueue(() => this.#commit());
   }
