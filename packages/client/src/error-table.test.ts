@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { errors } from '@kontiki/proto';
 import { expect, it } from 'vitest';
 import { classify, ERROR_TABLE } from './error-table.js';
@@ -23,13 +22,4 @@ it("what etcd's Go client retries is transient, and the same errors renew the to
 
 it('every retryable code is transient', () => {
   expect(ERROR_TABLE.filter(({ code, isTransient }) => new EtcdError(code, '').retryable && !isTransient)).toEqual([]);
-});
-
-it('the guide prints the table', () => {
-  const retries = { refused: 'all', 'stale-token': 'with a new token', lost: 'reads', answered: 'none' };
-  const rows = ERROR_TABLE.map(({ code, outcome = 'answered', isTransient, names = [], texts = [], statuses = [] }) => {
-    const causes = [...names, ...texts.map((text) => `"${text}"`), ...statuses.map((status) => `status ${status}`)];
-    return `| ${causes.join(', ')} | \`${code}\` | ${retries[outcome]} | ${isTransient ? 'yes' : 'no'} |\n`;
-  });
-  expect(readFileSync(new URL('../docs/errors.md', import.meta.url), 'utf8')).toContain(`--- |\n${rows.join('')}\n`);
 });

@@ -27,7 +27,7 @@ const REFUSED = { outcome: 'refused', isTransient: true } as const;
 const LOST = { outcome: 'lost', isTransient: true } as const;
 const UNKNOWN: ErrorClass = { code: 'INTERNAL', statuses: ['Unknown'] };
 
-/** Classifies every failure of a call or stream. `docs/errors.md` prints it. */
+/** Classifies every failure of a call or stream. */
 export const ERROR_TABLE: readonly ErrorClass[] = [
   { code: 'NO_LEADER', ...REFUSED, names: ['NoLeader'] },
   { code: 'TOO_MANY_REQUESTS', ...REFUSED, names: ['RequestTooManyRequests'], texts: ['grpc: too many'] },

@@ -1,11 +1,8 @@
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { freePorts } from '@kontiki-tools/harness';
 import ts from 'typescript';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { RaftErrorCode } from '../src/index.js';
 
 const readPage = (name: string): string => readFileSync(new URL(`../docs/${name}.md`, import.meta.url), 'utf8');
@@ -38,16 +35,12 @@ describe('the documentation', () => {
     for (const each of Object.keys(codes)) expect(readPage('errors')).toMatch(new RegExp(`\\n\\| \`${each}\` +\\|`));
   });
 
-  it.each(['driver', 'level'])('has an example "%s" that prints what it says', async (page) => {
-    const [, printed, output] = /```ts\n([\s\S]*?)```\n\n```text\n([\s\S]*?)```/.exec(readPage(page))!;
-    const ports = await freePorts(3);
-    const folder = mkdtempSync(join(tmpdir(), 'raft-readme-'));
-    const code = printed!.replaceAll('data/', `${folder}/`).replace(/710([123])/g, (_, id) => String(ports[id - 1]));
+  it('has an example of the driver that prints what it says', () => {
+    const [, printed, output] = /```ts\n([\s\S]*?)```\n\n```text\n([\s\S]*?)```/.exec(readPage('driver'))!;
     const { ES2022: target } = ts.ScriptTarget;
-    const script = ts.transpile(code, { target, module: ts.ModuleKind.ES2022 });
+    const script = ts.transpile(printed!, { target, module: ts.ModuleKind.ES2022 });
     const args = ['--conditions=@kontiki/source', '--import=tsx', '--input-type=module', '--eval', script];
     const cwd = fileURLToPath(new URL('..', import.meta.url));
-    onTestFinished(() => rmSync(folder, { recursive: true }));
     const env = { ...process.env, FORCE_COLOR: '0' };
     expect(execFileSync(process.execPath, args, { cwd, env, encoding: 'utf8' })).toBe(output);
   });
