@@ -17,6 +17,9 @@ export interface NetworkVolume extends VolumeSpeed {
   readonly fileSystem: VolumeFileSystem;
 }
 
+export const PROXY_KINDS = ['grpc-proxy', 'gateway'] as const;
+export type ProxyKind = (typeof PROXY_KINDS)[number];
+
 export interface SiteOptions {
   /** The number of members, all on this machine. Default 1. */
   readonly members?: number;
@@ -26,6 +29,8 @@ export interface SiteOptions {
   readonly roundTripMs?: number;
   /** Of all calls. Only for Kontiki. */
   readonly hasAuditLog?: boolean;
+  /** The server's own proxy runs in front of all members. Not with TLS. */
+  readonly via?: ProxyKind | undefined;
 }
 
 /** Between members with network volumes, as between the zones of a cloud. */
@@ -39,6 +44,8 @@ export class Site {
   readonly volumes: Volume[] = [];
   /** Where each member serves the JSON gateway. */
   readonly httpUrls: string[] = [];
+  via: ProxyKind | undefined;
+  proxy: ServerProcess | undefined;
   readonly #links: DelayedLink[] = [];
   readonly #directory = mkdtempSync(join(tmpdir(), 'kontiki-bench-'));
   readonly #remove = (): void => rmSync(this.#directory, { recursive: true, force: true, maxRetries: 5 });
@@ -76,6 +83,18 @@ export class Site {
     }
     for (const member of this.members) member.launch();
     await Promise.all(this.members.map((member) => member.ready()));
+    if (site.via !== undefined) await this.#startProxy(options, site.via);
+  }
+
+  async #startProxy(options: ServerOptions, kind: ProxyKind): Promise<void> {
+    const port = (await freePorts(1))[0]!;
+    const address = `127.0.0.1:${port}`;
+    const endpoints = this.members.map(({ endpoint }) => endpoint).join();
+    const flags = [kind, 'start', `--listen-addr=${address}`, `--endpoints=${endpoints}`];
+    // etcd's gRPC proxy connects to the address that it advertises.
+    if (kind === 'grpc-proxy') flags.push(`--advertise-client-url=${address}`);
+    this.via = kind;
+    this.proxy = await ServerProcess.start({ ...options, flags, ports: { client: port, peer: port } });
   }
 
   /** Prepares one more member for a cluster without volumes and TLS. The caller adds and starts it. */
@@ -114,7 +133,7 @@ export class Site {
 
   /** Kills the members and removes their data. */
   async dispose(): Promise<void> {
-    await Promise.all(this.members.map((member) => member.dispose()));
+    await Promise.all([this.proxy, ...this.members].map((each) => each?.dispose()));
     await Promise.all([...this.volumes, ...this.#links].map((each) => each.close()));
     process.removeListener('exit', this.#remove);
     this.#remove();

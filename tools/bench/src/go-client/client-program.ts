@@ -18,6 +18,13 @@ interface Sample {
   readonly error?: string;
 }
 
+export interface RunSettings {
+  readonly workloads: readonly string[];
+  readonly scale: number;
+  /** Authentication is enabled first, and clients log in as a user who is not root. */
+  readonly logins?: boolean;
+}
+
 /** One pass through the workloads, on a new cluster. */
 export interface Run {
   readonly server: string;
@@ -74,22 +81,25 @@ export class ClientProgram {
   }
 
   /** @param server must be empty */
-  async run(server: BenchServer, settings: { workloads: readonly string[]; scale: number }): Promise<Run> {
+  async run(server: BenchServer, settings: RunSettings): Promise<Run> {
     const urls = server.members.map(({ clientUrl }) => clientUrl);
-    const endpoints = [...new Set([server.url, ...urls])];
-    const gateway = server.site.httpUrls[urls.indexOf(server.url)];
+    const members = [...new Set([server.url, ...urls])];
+    const { proxy, httpUrls } = server.site;
+    const endpoints = proxy === undefined ? members : [proxy.clientUrl];
+    // A gRPC proxy does not forward JSON.
+    const gateway = server.site.via === 'gateway' ? proxy!.clientUrl : httpUrls[urls.indexOf(server.url)];
     const child = spawn(this.#path);
     const kill = (): void => void child.kill('SIGKILL');
     process.once('exit', kill);
     let error: string | undefined;
     // The client would wait for a member that has ended until every remaining workload has timed out.
-    for (const member of server.members) {
+    for (const member of [...server.members, ...(proxy ? [proxy] : [])]) {
       void member.exited.then(({ code, signal }) => {
-        error ??= `a member ended with ${code ?? signal}:\n${member.log(2000)}`;
+        error ??= `${member === proxy ? 'the proxy' : 'a member'} ended with ${code ?? signal}:\n${member.log(2000)}`;
         kill();
       });
     }
-    child.stdin.end(JSON.stringify({ ...settings, endpoints, gateway, ca: server.tls?.ca }));
+    child.stdin.end(JSON.stringify({ ...settings, endpoints, members, gateway, ca: server.tls?.ca }));
     const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')]);
     process.removeListener('exit', kill);
     if (child.exitCode !== 0) error ??= `the client ended with ${child.exitCode ?? child.signalCode}:\n${stderr}`;

@@ -1,9 +1,10 @@
 import { existsSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { integerArgument } from '@kontiki-tools/harness';
-import { Command, InvalidArgumentError } from 'commander';
+import { Command, InvalidArgumentError, Option } from 'commander';
 import { positive } from '../command-line.js';
 import { imageNodeVersion } from '../image-node.js';
+import { PROXY_KINDS, type ProxyKind } from '../site.js';
 
 export interface SweepArguments {
   readonly runs: number;
@@ -11,6 +12,9 @@ export interface SweepArguments {
   readonly only?: readonly string[];
   readonly members: number;
   readonly tls: boolean;
+  readonly logins: boolean;
+  readonly via?: ProxyKind;
+  readonly grpcEngine?: 'grpc-js';
   readonly memoryBudget?: string;
   /** The path of etcd; false if it does not run. */
   readonly etcd?: string | false;
@@ -32,6 +36,9 @@ export function parseSweepArguments(args: readonly string[]): SweepArguments {
     .option('--only <rows>', 'these workloads, after those that write their data', (text) => text.split(','))
     .option('--members <n>', 'members of each cluster', integerArgument(1, 7), 1)
     .option('--tls', 'clients use TLS', false)
+    .option('--logins', 'authentication is enabled, and clients log in as a user who is not root', false)
+    .addOption(new Option('--via <proxy>', "clients use each server's own proxy").choices(PROXY_KINDS).conflicts('tls'))
+    .addOption(new Option('--grpc-engine <name>', 'for Kontiki, instead of the built-in one').choices(['grpc-js']))
     .option('--memory-budget <size>', 'the budget of each member of Kontiki, such as 256MiB')
     .option('--etcd <path>', 'the path of etcd')
     .option('--no-etcd', 'do not run etcd')

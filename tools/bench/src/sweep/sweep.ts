@@ -23,7 +23,7 @@ export async function sweep(args: readonly string[]): Promise<number> {
   const directory = mkdtempSync(join(tmpdir(), 'kontiki-sweep-'));
   process.once('exit', () => rmSync(directory, { recursive: true, force: true }));
   const client = new ClientProgram(directory);
-  const workloads = select(ClientProgram.workloads(), options.only);
+  const workloads = workloadsOf(options);
   const node = nodeBinary(options.nodeVersion);
   const machine = describeMachine(node.version, etcd);
   const targets = targetsOf(options, node.path);
@@ -32,7 +32,9 @@ export async function sweep(args: readonly string[]): Promise<number> {
     for (const contestant of round % 2 === 1 ? targets : [...targets].reverse()) {
       console.error(`${(performance.now() / 60_000).toFixed(1)} min: run ${round}, ${contestant.name}`);
       const server = await BenchServer.start({ contestant, setup: setupOf(options, contestant) });
-      const run = await client.run(server, { workloads, scale: options.scale }).finally(() => server.dispose());
+      const run = await client
+        .run(server, { workloads, scale: options.scale, logins: options.logins })
+        .finally(() => server.dispose());
       for (const failure of failuresOf(run)) console.error(`failed: ${failure}`);
       runs.push(run);
     }
@@ -42,24 +44,34 @@ export async function sweep(args: readonly string[]): Promise<number> {
   return runs.flatMap(failuresOf).length > 0 ? 1 : 0;
 }
 
-function select(all: readonly string[], only: readonly string[] = all): string[] {
+function workloadsOf({ only, via }: SweepArguments): string[] {
+  const all = ClientProgram.workloads();
+  // etcd's gRPC proxy leaves some renewals unanswered until the workload times out.
+  if (only === undefined) return all.filter((name) => via !== 'grpc-proxy' || name !== 'lease-renew');
   const unknown = only.find((name) => !all.includes(name));
   if (unknown !== undefined) throw new Error(`there is no workload "${unknown}": choose from ${all.join(',')}`);
   return all.filter((name) => only.includes(name));
 }
 
-function targetsOf({ etcd, baseline, featureGates, node: nodeOptions }: SweepArguments, node: string): BenchTarget[] {
-  const kontiki: BenchTarget = { name: 'kontiki', kind: 'kontiki', node, ...(nodeOptions && { nodeOptions }) };
+function targetsOf(options: SweepArguments, node: string): BenchTarget[] {
+  const { etcd, baseline, featureGates, grpcEngine, node: nodeOptions } = options;
+  const kontiki: BenchTarget = {
+    name: 'kontiki',
+    kind: 'kontiki',
+    node,
+    ...(nodeOptions && { nodeOptions }),
+    ...(grpcEngine && { grpcEngine }),
+  };
   const targets: BenchTarget[] = [{ ...kontiki, featureGates }];
   if (etcd !== false) targets.push({ name: 'etcd', kind: 'etcd', ...(etcd && { etcd }) });
   if (baseline !== undefined) targets.push({ ...kontiki, name: 'baseline', kontiki: baseline });
   return targets;
 }
 
-function setupOf({ members, tls, memoryBudget, scale }: SweepArguments, { kind }: BenchTarget): Setup {
+function setupOf({ members, tls, via, memoryBudget, scale }: SweepArguments, { kind }: BenchTarget): Setup {
   const flags = scale > 1 ? [`--quota-backend-bytes=${Math.ceil(scale * DEFAULT_QUOTA_BYTES)}`] : [];
   if (kind === 'kontiki' && memoryBudget !== undefined) flags.push(`--memory-budget=${memoryBudget}`);
-  return { members, tls, flags };
+  return { members, tls, via, flags };
 }
 
 function headerOf(args: readonly string[], { kontiki, node, etcd, cores, cpu, fileSystem }: Machine): string {

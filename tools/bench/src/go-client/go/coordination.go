@@ -16,7 +16,7 @@ import (
 const (
 	servicePrefix  = "/services/"
 	ttlSeconds     = 3600
-	user, password = "root", "sweep-password"
+	user, password = "sweep", "sweep-password"
 )
 
 func registerLeases(ctx context.Context, s *session) error {
@@ -82,14 +82,20 @@ func connectAndGet(ctx context.Context, s *session) error {
 	})
 }
 
-func enableAuth(ctx context.Context, s *session) error {
-	_, addError := s.client.UserAdd(ctx, user, password)
-	_, grantError := s.client.UserGrantRole(ctx, user, "root")
-	_, enableError := s.client.AuthEnable(ctx)
-	if err := cmp.Or(addError, grantError, enableError); err != nil {
+// requireLogins enables authentication. Later clients log in as a user who may use all keys of the workloads.
+func requireLogins(ctx context.Context, s *session) error {
+	_, rootError := s.admin.UserAdd(ctx, "root", password)
+	_, rootRoleError := s.admin.UserGrantRole(ctx, "root", "root")
+	_, userError := s.admin.UserAdd(ctx, user, password)
+	_, roleError := s.admin.RoleAdd(ctx, user)
+	_, permissionError := s.admin.RoleGrantPermission(ctx, user, "/", "\x00", etcd.PermissionType(etcd.PermReadWrite))
+	_, grantError := s.admin.UserGrantRole(ctx, user, user)
+	_, enableError := s.admin.AuthEnable(ctx)
+	err := cmp.Or(rootError, rootRoleError, userError, roleError, permissionError, grantError, enableError)
+	if err != nil {
 		return err
 	}
-	err := onEachMember(s, func(member *etcd.Client) (err error) {
+	err = onEachMember(s, func(member *etcd.Client) (err error) {
 		// Waits until the member has applied the change.
 		for err == nil {
 			_, err = member.Get(ctx, "/absent")
@@ -99,10 +105,28 @@ func enableAuth(ctx context.Context, s *session) error {
 	if err != nil {
 		return err
 	}
-	config := s.config
-	config.Username, config.Password, config.DialTimeout = user, password, workloadTimeout
+	s.config.Username, s.config.Password, s.config.DialTimeout = "root", password, workloadTimeout
+	s.admin.Close()
+	if s.admin, err = etcd.New(s.config); err != nil {
+		return err
+	}
+	s.config.Username = user
+	response, err := s.admin.Authenticate(ctx, user, password)
+	if err == nil {
+		s.token = response.Token
+	}
+	return err
+}
+
+func enableAuth(ctx context.Context, s *session) (err error) {
+	if s.Logins {
+		return nil
+	}
+	if err = requireLogins(ctx, s); err != nil {
+		return err
+	}
 	s.quiet.Close()
-	s.quiet, err = etcd.New(config)
+	s.quiet, err = etcd.New(s.config)
 	return err
 }
 

@@ -21,7 +21,9 @@ const (
 )
 
 type settings struct {
-	// Client URLs, with the leader first.
+	// The client URLs of the members, with the leader first.
+	Members []string
+	// The URLs that the workloads use: those of the members, or that of a proxy.
 	Endpoints []string
 	// The URL of the leader's JSON gateway.
 	Gateway string
@@ -29,6 +31,8 @@ type settings struct {
 	CA        string
 	Scale     float64
 	Workloads []string
+	// Whether authentication is enabled from the start.
+	Logins bool
 }
 
 type result struct {

@@ -89,7 +89,7 @@ func listAsJSON(ctx context.Context, s *session) error {
 }
 
 func hashKV(ctx context.Context, s *session) (err error) {
-	s.hash, err = s.client.HashKV(ctx, s.Endpoints[0], 0)
+	s.hash, err = s.admin.HashKV(ctx, s.Endpoints[0], 0)
 	return err
 }
 

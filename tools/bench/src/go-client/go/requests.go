@@ -144,6 +144,9 @@ func callGateway(ctx context.Context, s *session, path string, fields map[string
 		return nil, err
 	}
 	request.Header.Set("Content-Type", "application/json")
+	if s.token != "" {
+		request.Header.Set("Authorization", s.token)
+	}
 	response, err := s.http.Do(request)
 	if err != nil {
 		return nil, err

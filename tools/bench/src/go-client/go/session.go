@@ -18,6 +18,10 @@ type session struct {
 	client, quiet *etcd.Client
 	pool          []*etcd.Client
 	http          *http.Client
+	// For maintenance. It has logged in as root if authentication is enabled.
+	admin *etcd.Client
+	// For JSON requests.
+	token string
 
 	objects, small []entry
 	// The number of puts that have written the objects.
@@ -39,9 +43,18 @@ func openSession(given settings) (*session, error) {
 
 	ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
 	defer cancel()
+	var err error
+	if s.admin, err = etcd.New(s.config); err != nil {
+		return nil, err
+	}
+	if given.Logins {
+		if err := requireLogins(ctx, s); err != nil {
+			return nil, err
+		}
+	}
 	clients := make([]*etcd.Client, 102)
 	s.pool = clients[2:]
-	err := inParallel(len(clients), 8, func(i int) (err error) {
+	err = inParallel(len(clients), 8, func(i int) (err error) {
 		if clients[i], err = etcd.New(s.config); err != nil {
 			return err
 		}
@@ -55,11 +68,12 @@ func (s *session) scaled(count int) int {
 	return max(1, int(float64(count)*s.Scale))
 }
 
-// onEachMember calls task with a client that is connected to that member only.
+// onEachMember calls task with a client like admin that is connected to that member only.
 func onEachMember(s *session, task func(member *etcd.Client) error) error {
-	return inParallel(len(s.Endpoints), len(s.Endpoints), func(i int) error {
+	return inParallel(len(s.Members), len(s.Members), func(i int) error {
 		config := s.config
-		config.Endpoints = s.Endpoints[i : i+1]
+		config.Endpoints = s.Members[i : i+1]
+		config.Username, config.Password = s.admin.Username, s.admin.Password
 		member, err := etcd.New(config)
 		if err != nil {
 			return err

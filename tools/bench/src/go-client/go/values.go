@@ -91,7 +91,7 @@ func compact(ctx context.Context, s *session) error {
 	if err != nil {
 		return err
 	}
-	if _, err = s.client.Compact(ctx, latest.Header.Revision, etcd.WithCompactPhysical()); err != nil {
+	if _, err = s.admin.Compact(ctx, latest.Header.Revision, etcd.WithCompactPhysical()); err != nil {
 		return err
 	}
 	_, err = s.client.Get(ctx, "/compacted", etcd.WithRev(latest.Header.Revision-1))
