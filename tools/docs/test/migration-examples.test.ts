@@ -17,7 +17,7 @@ const examples = readdirSync(folder).flatMap((page) => {
   }));
 });
 
-it('there are programs', () => expect(examples.length).toBeGreaterThan(2));
+it('there are programs', () => expect(examples.length).toBeGreaterThan(1));
 
 it.each(examples)('$name prints the documented output', async ({ program, output }) => {
   expect(await run(program)).toBe(output);

@@ -32,7 +32,7 @@ const BEFORE: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'Skip the next steps': `ssh 10.0.0.4 systemctl stop kontikid
 ssh 10.0.0.9 systemctl show --property ActiveState kontiki-backup | grep -x ActiveState=active
 kontikictl cluster deploy | grep "Nothing to do"`,
-    'First [fetch the backup]': UPDATE_BACKUP,
+    '<!-- continues undo-a-change.md': UPDATE_BACKUP,
     'Name a revision, a time': UPDATE_BACKUP,
     'If an address is new': RESTORE_AGAIN,
     '### Why revisions jump': 'test -z "$(grep -rl AGE-SECRET-KEY ../machines)"',

@@ -15,8 +15,8 @@ import { insertBefore, withRevocationChecks } from './leaked-credential-checks.j
 const timeoutMs = 560_000;
 /** Their commands need Kubernetes or Docker. The `chart-…` scenarios of tools/compat and image.test.ts cover them. */
 const NEED_CONTAINERS = ['recover-with-helm.md', 'deploy.md'];
-/** The commands that undo a change name revisions, which differ in each run. The tests of apps/ctl cover them. */
-const WITHOUT_COMMANDS = [...NEED_CONTAINERS, 'undo-a-change.md'];
+/** Its section on backups is run by the guide to backups. The tests of apps/ctl cover its other commands. */
+const UNDO = 'undo-a-change.md';
 /** It is run as the beginning of another guide, which saves starting a cluster. */
 const SET_UP = 'set-up-a-cluster.md';
 /** Rarer procedures. Guides that recover data or control access are part of every run. */
@@ -52,7 +52,7 @@ const programs = findPrograms();
 const canWatchAlerts = missingPrograms('prometheus promtool curl', programs).length === 0;
 const noMachines = canCreateMachines() ? [] : ['permission to create network namespaces'];
 
-const guides = readdirSync(folder).filter((name) => ![...WITHOUT_COMMANDS, SET_UP].includes(name));
+const guides = readdirSync(folder).filter((name) => ![...NEED_CONTAINERS, UNDO, SET_UP].includes(name));
 const textOf = (name: string): string =>
   readTexts(join(folder, name))
     .map(({ markdown }) => markdown)
@@ -60,7 +60,9 @@ const textOf = (name: string): string =>
 
 it('the guides that have no test of their own have no untested commands', () => {
   expect(textOf('operate-a-secure-cluster.md')).toContain(textOf(SET_UP));
-  expect(WITHOUT_COMMANDS.flatMap((name) => parseGuide(textOf(name)))).toEqual([]);
+  const commandsOf = (name: string): string[] => parseGuide(textOf(name)).flatMap((step) => step.commands);
+  expect(commandsOf('back-up-and-restore.md')).toEqual(expect.arrayContaining(commandsOf(UNDO)));
+  expect(NEED_CONTAINERS.flatMap((name) => parseGuide(textOf(name)))).toEqual([]);
 });
 
 for (const name of [...guides, ...ON_FIRST_MEMBER]) {
