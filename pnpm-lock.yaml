@@ -849,6 +849,9 @@ importers:
       '@kontiki/proto':
         specifier: workspace:^
         version: link:../../packages/proto
+      '@kontiki/raft':
+        specifier: workspace:^
+        version: link:../../packages/raft
       '@kontiki/std':
         specifier: workspace:^
         version: link:../../packages/std
@@ -858,6 +861,16 @@ importers:
       etcd3:
         specifier: 'catalog:'
         version: 1.1.2
+      playwright-core:
+        specifier: 'catalog:'
+        version: 1.66.1
+      ws:
+        specifier: 'catalog:'
+        version: 8.23.3
+    devDependencies:
+      '@types/ws':
+        specifier: 'catalog:'
+        version: 8.18.2
 
   tools/build:
     dependencies:

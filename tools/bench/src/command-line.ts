@@ -84,6 +84,7 @@ function command(): Command {
   return new Command('bench')
     .description('Sends the same requests to Kontiki and etcd alternately, and compares the results.')
     .addHelpText('after', "\nFor everyday workloads through etcd's Go client, see: bench sweep --help")
+    .addHelpText('after', 'For commands, libraries, proxies and the console, see: bench --suite interfaces --help')
     .addHelpText('after', 'To compare the CPU time of two builds, see: bench paired --help')
     .addOption(
       new Option('--suite <name>', 'the loads of a published page')
@@ -116,7 +117,7 @@ function command(): Command {
     .option('--kills <n>', 'kills of the leader in fail-over (default: 20, quick 3)', count)
     .option(
       '--gigabytes <n>',
-      'values of replace-member and snapshots (default: 1) and ctl-get (0.2), and the scale of everyday and size-*; quick 0.02',
+      'values of replace-member and snapshots (default: 1), and the scale of everyday and size-*; quick 0.02',
       positive,
     )
     .addOption(

@@ -1,14 +1,12 @@
 import type { Load } from './load.js';
 import { stalls } from './loads/background-work.js';
 import { conditionalUpdate } from './loads/conditional-update.js';
-import { ctlGet } from './loads/ctl-get.js';
 import { emptyMember } from './loads/empty-member.js';
 import { everyday } from './loads/everyday.js';
 import { failOver } from './loads/fail-over.js';
 import { h2loadLoad } from './loads/h2load-load.js';
 import { KUBERNETES_CLUSTERS, kubernetesTraffic } from './loads/kubernetes-traffic.js';
 import { largeStore } from './loads/large-store.js';
-import { manyKeys } from './loads/many-keys.js';
 import { onVolumes, SLOW_VOLUME, VOLUME } from './loads/network-volumes.js';
 import { readThenCommit } from './loads/read-then-commit.js';
 import { replaceMember } from './loads/replace-member.js';
@@ -26,8 +24,6 @@ export const loads: readonly Load[] = [
   onVolumes(VOLUME, 20, { isNew: true }),
   replaceMember,
   snapshots,
-  ctlGet,
-  manyKeys,
   everyday,
   ...[false, true].flatMap((hasTls) => KUBERNETES_CLUSTERS.map((cluster) => kubernetesTraffic(cluster, hasTls))),
   failOver,

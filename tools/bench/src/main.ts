@@ -22,11 +22,18 @@ import { compareInTurns } from './turns.js';
 
 const SUBCOMMANDS = new Map(Object.entries({ sweep, paired }));
 
+function run(args: readonly string[]): Promise<number> {
+  // This suite has its own options, and loads libraries that the others do not need.
+  if (/--suite[ =]interfaces\b/.test(args.join(' '))) {
+    return import('./interfaces/interfaces.js').then(({ interfaces }) => interfaces(args));
+  }
+  return SUBCOMMANDS.get(args[0] ?? '')?.(args.slice(1)) ?? main(parseArguments(process.argv));
+}
+
 process.once('SIGINT', () => process.exit(130));
 process.once('SIGTERM', () => process.exit(143));
 try {
-  const subcommand = SUBCOMMANDS.get(process.argv[2] ?? '');
-  process.exitCode = await (subcommand?.(process.argv.slice(3)) ?? main(parseArguments(process.argv)));
+  process.exitCode = await run(process.argv.slice(2));
 } catch (error) {
   console.error(`bench: ${error instanceof Error ? error.message : String(error)}`);
   process.exitCode = 1;

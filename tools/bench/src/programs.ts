@@ -1,9 +1,11 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
+import { closeSync, existsSync, openSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { findEtcdctl, repositoryRoot } from '@kontiki-tools/harness';
+import { findEtcdctl, localEnvironment, repositoryRoot, until } from '@kontiki-tools/harness';
 import type { BenchTarget } from './bench-target.js';
+
+const POLLING = { intervalMs: 10, timeoutMs: 600_000 } as const;
 
 /** The command line of the built `kontikictl`, on the Node of the server. */
 export function kontikictl({ node = process.execPath }: BenchTarget): readonly string[] {
@@ -15,15 +17,39 @@ export function findEtcdutl(etcd?: string): string | undefined {
   return existsSync(path) ? path : undefined;
 }
 
-/** Runs a program and discards its output. @returns seconds @throws Error unless it succeeds */
-export async function timeProgram([program, ...args]: readonly string[]): Promise<number> {
-  // Node would read these certificates at each start, which can take longer than the rest of it.
-  const env = { ...process.env, NODE_EXTRA_CA_CERTS: undefined };
+export interface ProgramOptions {
+  readonly input?: string;
+  /** The file that gets its output, which is otherwise discarded. */
+  readonly output?: string;
+  /** For a program that does not end by itself: it is timed until this holds, and then killed. */
+  isDone?(): boolean | Promise<boolean>;
+}
+
+/** Runs a program. @returns seconds @throws Error unless it succeeds */
+export async function timeProgram(
+  [program, ...args]: readonly string[],
+  options: ProgramOptions = {},
+): Promise<number> {
+  const { input, output, isDone } = options;
+  const file = output === undefined ? undefined : openSync(output, 'w');
   const startedAt = performance.now();
-  const child = spawn(program!, args, { env, stdio: ['ignore', 'ignore', 'pipe'] });
+  const child = spawn(program!, args, {
+    env: localEnvironment(),
+    stdio: [input ? 'pipe' : 'ignore', file ?? 'ignore', 'pipe'],
+  });
+  if (file !== undefined) closeSync(file);
+  // The exit code reports a program that ends before it has read its input.
+  child.stdin?.on('error', () => {}).end(input);
   let stderr = '';
-  child.stderr.setEncoding('utf8').on('data', (part) => (stderr += part));
-  const [code] = (await once(child, 'close')) as [number | null];
-  if (code !== 0) throw new Error(`${[program, ...args].join(' ')} ended with ${code}:\n${stderr.slice(-2_000)}`);
-  return (performance.now() - startedAt) / 1e3;
+  child.stderr!.setEncoding('utf8').on('data', (part) => (stderr += part));
+  const closed = once(child, 'close');
+  const hasEnded = (): boolean => (child.exitCode ?? child.signalCode) !== null;
+  try {
+    await (isDone ? until(() => hasEnded() || isDone(), args.join(' '), POLLING) : closed);
+    if (isDone ? !hasEnded() : child.exitCode === 0) return (performance.now() - startedAt) / 1e3;
+  } finally {
+    child.kill('SIGKILL');
+    await closed;
+  }
+  throw new Error(`${[program, ...args].join(' ')} ended with ${child.exitCode}:\n${stderr.slice(-2_000)}`);
 }

@@ -62,10 +62,10 @@ export class SnapshotTools {
     return { saveSeconds: await this.time([...this.online, 'snapshot', 'save', this.file]) };
   }
 
-  /** Replaces the member's data by the saved snapshot. @throws Error unless it has so many keys afterwards */
-  async restore(keys: number): Promise<Figures> {
+  /** Replaces the member's data, by default by the saved snapshot. @throws Error unless it has so many keys afterwards */
+  async restore(keys: number, args: readonly string[] = ['snapshot', 'restore', this.file]): Promise<Figures> {
     await this.flush();
-    const command = [...this.offline, 'snapshot', 'restore', this.file];
+    const command = [...this.offline, ...args];
     const restoreMs = await this.#server.restore((flags) => timeProgram([...command, ...flags]));
     if ((await this.countKeys()) !== keys) throw new Error(`the restored member does not have all ${keys} keys`);
     return { restoreSeconds: restoreMs / 1e3 };

@@ -13,9 +13,7 @@ import { type Report, reportText, saveReport } from './report.js';
 
 /** Every figure of Kontiki is about 1,000, and of etcd about 3,000. */
 function resultOf(load: Load): Compared {
-  const isTimed = ['replace-member', 'snapshots', 'ctl-get', 'many-keys', 'everyday', 'fail-over', 'empty'].includes(
-    load.name,
-  );
+  const isTimed = ['replace-member', 'snapshots', 'everyday', 'fail-over', 'empty'].includes(load.name);
   const names = [...(isTimed ? [] : workFigures), ...(load.figures ?? [])].map(({ name }) => name);
   const runsOf = (median: number) =>
     [median - 1, median, median + 1].map((value, run) => {

@@ -70,7 +70,7 @@ function pageOf(report: Report, suite: Suite): string {
     ...(isMain
       ? [
           INTRODUCTION,
-          `Other pages: ${links},\n[the server](server.md) in other situations, and [the packages](packages.md).`,
+          `Other pages: ${links},\n[the server](server.md) in other situations, [every interface](interfaces.md), and [the packages](packages.md).`,
         ]
       : [`The [main page](${SUITES.main.page}) explains the tables, and has the limits of the machine.`]),
     ...sectionsOf(isMain ? report : { ...report, limits: [] }).flatMap(({ title, tables }) => [

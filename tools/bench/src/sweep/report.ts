@@ -45,6 +45,11 @@ function resultOf({ runs }: Sweep, server: string, workload: string): { time: Sp
   return { time: spread(samples.map(({ ms }) => ms)), wait: spread(samples.map((each) => each.longestWaitMs)) };
 }
 
+/** The median time of each workload, in milliseconds. None may have failed. */
+export function mediansOf(sweep: Sweep, server: string): number[] {
+  return sweep.workloads.map((workload) => resultOf(sweep, server, workload)!.time.median);
+}
+
 function ratioOf(sweep: Sweep, opponent: string, workload: string): number | undefined {
   const [ours, theirs] = [resultOf(sweep, sweep.servers[0]!, workload), resultOf(sweep, opponent, workload)];
   return ours && theirs && ours.time.median / theirs.time.median;

@@ -1,4 +1,5 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { randomUUID } from 'node:crypto';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { nodeBinary } from '@kontiki-tools/harness';
@@ -7,7 +8,7 @@ import { ClientProgram, failuresOf, type Run } from '../go-client/client-program
 import { describeMachine, EXIT_MISSING, type Machine, missingServers } from '../machine.js';
 import { BenchServer, type Setup } from '../server.js';
 import { parseSweepArguments, type SweepArguments } from './command-line.js';
-import { sweepText } from './report.js';
+import { type Sweep, sweepText } from './report.js';
 
 const DEFAULT_QUOTA_BYTES = 2 ** 31;
 
@@ -20,18 +21,27 @@ export async function sweep(args: readonly string[]): Promise<number> {
   for (const lack of lacks) console.error(`bench needs ${lack}`);
   if (lacks.length > 0) return EXIT_MISSING;
 
+  const node = nodeBinary(options.nodeVersion);
+  const machine = describeMachine(node.version, etcd);
+  const result = await runSweep(options, node.path);
+  console.log(headerOf(args, machine));
+  console.log(sweepText(result));
+  return result.runs.flatMap(failuresOf).length > 0 ? 1 : 0;
+}
+
+/** @param node  the path of the Node that runs Kontiki */
+export async function runSweep(options: SweepArguments, node: string): Promise<Sweep> {
   const directory = mkdtempSync(join(tmpdir(), 'kontiki-sweep-'));
   process.once('exit', () => rmSync(directory, { recursive: true, force: true }));
   const client = new ClientProgram(directory);
   const workloads = workloadsOf(options);
-  const node = nodeBinary(options.nodeVersion);
-  const machine = describeMachine(node.version, etcd);
-  const targets = targetsOf(options, node.path);
+  const targets = targetsOf(options, node);
+  const flags = options.logins ? loginFlags(directory) : [];
   const runs: Run[] = [];
   for (let round = 1; round <= options.runs; round++) {
     for (const contestant of round % 2 === 1 ? targets : [...targets].reverse()) {
       console.error(`${(performance.now() / 60_000).toFixed(1)} min: run ${round}, ${contestant.name}`);
-      const server = await BenchServer.start({ contestant, setup: setupOf(options, contestant) });
+      const server = await BenchServer.start({ contestant, setup: setupOf(options, contestant, flags) });
       const run = await client
         .run(server, { workloads, scale: options.scale, logins: options.logins })
         .finally(() => server.dispose());
@@ -39,9 +49,7 @@ export async function sweep(args: readonly string[]): Promise<number> {
       runs.push(run);
     }
   }
-  console.log(headerOf(args, machine));
-  console.log(sweepText({ servers: targets.map(({ name }) => name), workloads, runs }));
-  return runs.flatMap(failuresOf).length > 0 ? 1 : 0;
+  return { servers: targets.map(({ name }) => name), workloads, runs };
 }
 
 function workloadsOf({ only, via }: SweepArguments): string[] {
@@ -68,10 +76,25 @@ function targetsOf(options: SweepArguments, node: string): BenchTarget[] {
   return targets;
 }
 
-function setupOf({ members, tls, via, memoryBudget, scale }: SweepArguments, { kind }: BenchTarget): Setup {
-  const flags = scale > 1 ? [`--quota-backend-bytes=${Math.ceil(scale * DEFAULT_QUOTA_BYTES)}`] : [];
+function setupOf(
+  { members, tls, via, memoryBudget, scale }: SweepArguments,
+  { kind }: BenchTarget,
+  common: readonly string[],
+): Setup {
+  const flags = [...common];
+  if (scale > 1) flags.push(`--quota-backend-bytes=${Math.ceil(scale * DEFAULT_QUOTA_BYTES)}`);
   if (kind === 'kontiki' && memoryBudget !== undefined) flags.push(`--memory-budget=${memoryBudget}`);
   return { members, tls, via, flags };
+}
+
+/**
+ * etcd's client logs in again for each stream, so the default cost of a password would outweigh all other work. Tokens
+ * are JWTs, because an etcd member can reject a simple token that another member has just issued.
+ */
+function loginFlags(directory: string): string[] {
+  const key = join(directory, 'jwt.key');
+  writeFileSync(key, randomUUID(), { mode: 0o600 });
+  return ['--bcrypt-cost=4', `--auth-token=jwt,sign-method=HS256,priv-key=${key},ttl=1h`];
 }
 
 function headerOf(args: readonly string[], { kontiki, node, etcd, cores, cpu, fileSystem }: Machine): string {
