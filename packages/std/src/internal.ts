@@ -4,4 +4,5 @@
  * @packageDocumentation
  */
 export { decodeFile, EncodingError, encodingOf } from './decode-file.js';
+export { SyncingSink } from './syncing-sink.js';
 export { cutOff, failNth, flipBit, scramble, zero } from './testing/corrupt.js';

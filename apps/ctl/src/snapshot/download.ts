@@ -1,13 +1,14 @@
 /*
  * Receives a member's snapshot, verifies its checksum, and writes it to a file.
  */
-import { fsync } from 'node:fs';
-import { open, rename, rm } from 'node:fs/promises';
-import { promisify } from 'node:util';
+import { rename, rm, writeFile as writeWholeFile } from 'node:fs/promises';
 import { rpc } from '@kontiki/proto';
 import { formatDuration } from '@kontiki/std';
+import { nodeFileSystem } from '@kontiki/std/node';
 import { Checksum } from '../backup/hashes.js';
+import { writeChunks } from '../files/write-chunks.js';
 import { humanBytes } from '../formats/human-bytes.js';
+import { releaseBuffers } from '../process/buffer-collector.js';
 import { Exit, ExitCode } from '../process/exit.js';
 import type { Host } from '../process/host.js';
 import { Log } from '../process/log.js';
@@ -15,14 +16,12 @@ import { openProgress } from '../process/progress.js';
 import { toCallError } from '../session/call-error.js';
 import { Session } from '../session/session.js';
 import { type Settings, systemMessage } from '../session/settings.js';
-import { BufferCollector } from './buffer-collector.js';
 import { catchUp } from './snapshot-source.js';
 
 const { path: SNAPSHOT, requestType, responseType } = rpc.MaintenanceDefinition.methods.snapshot;
 /** A database is whole pages; behind it comes its SHA-256. */
 const PAGE_BYTES = 512;
 const CHECKSUM_BYTES = 32;
-const WRITE_BYTES = 512 * 1024;
 const CATCH_UP_MS = 30_000;
 
 /** Saves a current snapshot of the only endpoint, and logs nothing. @throws Exit, CallError */
@@ -49,7 +48,6 @@ export async function* receive(source: Source): AsyncGenerator<Uint8Array, void,
   const bar = await openProgress(host, 'snapshot');
   log.write('info', 'fetching snapshot', { endpoint });
   const database = new Checksum();
-  const collector = new BufferCollector();
   let tail = Buffer.alloc(0);
   try {
     const stream = await session.stream(SNAPSHOT, limit);
@@ -65,7 +63,7 @@ export async function* receive(source: Source): AsyncGenerator<Uint8Array, void,
         tail = Buffer.from(joined.subarray(-CHECKSUM_BYTES));
         database.add(joined.subarray(0, joined.length - tail.length));
         yield blob;
-        collector.add(blob.length);
+        releaseBuffers(blob.length);
         bar.update(database.bytes, database.bytes + remainingBytes);
       }
     }
@@ -90,19 +88,15 @@ export async function* receive(source: Source): AsyncGenerator<Uint8Array, void,
 
 export async function writeFile(path: string, chunks: AsyncIterable<Uint8Array>, log: Log): Promise<void> {
   const partPath = `${path}.part`;
-  const file = await open(partPath, 'w', 0o600).catch((error: unknown) => {
+  const opening = writeWholeFile(partPath, '', { mode: 0o600 }).then(() => nodeFileSystem.open(partPath, 'write'));
+  const file = await opening.catch((error: unknown) => {
     throw interrupted(`could not open ${partPath} (${systemMessage('open', partPath, error)})`);
   });
   try {
     log.write('info', 'created temporary db file', { path: partPath });
-    for await (const chunk of coalesce(chunks)) {
-      // Unlike `write`, it continues after the system has taken only a part.
-      await file.appendFile(chunk).catch((error: Error) => {
-        throw interrupted(error.message, error);
-      });
-    }
-    // Not `sync` of the handle: under Yarn's Plug'n'Play, handles do not implement it.
-    await promisify(fsync)(file.fd);
+    await writeChunks(file, chunks, (error) => {
+      throw interrupted((error as Error).message, error);
+    });
     await file.close();
     await rename(partPath, path).catch((error: unknown) => {
       throw interrupted(`could not rename ${partPath} to ${path} (${systemMessage('rename', path, error)})`);
@@ -111,22 +105,6 @@ export async function writeFile(path: string, chunks: AsyncIterable<Uint8Array>,
     await file.close().catch(() => undefined);
     await rm(partPath, { force: true });
   }
-}
-
-/** Joins small chunks, because each write waits for another thread. A result is valid only until the next is requested. */
-async function* coalesce(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array, void, undefined> {
-  const buffer = new Uint8Array(WRITE_BYTES);
-  let length = 0;
-  for await (const chunk of chunks) {
-    for (let offset = 0; offset < chunk.length; ) {
-      const part = chunk.subarray(offset, offset + buffer.length - length);
-      buffer.set(part, length);
-      offset += part.length;
-      length = (length + part.length) % buffer.length;
-      if (length === 0) yield buffer;
-    }
-  }
-  yield buffer.subarray(0, length);
 }
 
 export function interrupted(message: string, cause?: unknown): Exit {

@@ -1,8 +1,8 @@
 import { type Bucket, DatabaseWriter, type RecordChunks, type WriterOptions } from '@kontiki/bbolt';
 import { compare, type FileSystem, fromLatin1, toLatin1 } from '@kontiki/std';
+import { SyncingSink } from '@kontiki/std/internal';
 import { EXPECTED_TABLES } from '../snapshot/snapshot-file.js';
 import { type DatabaseContent, SMALL_TABLES, type SmallTables } from './small-tables.js';
-import { SyncingSink } from './syncing-sink.js';
 
 export interface CopyOptions {
   /** What takes the place of the small tables. Read when their turn comes, after all keys. */

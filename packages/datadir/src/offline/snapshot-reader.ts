@@ -77,8 +77,11 @@ export class SnapshotReader {
    * The keys that exist at a revision, each as an encoded `mvccpb.KeyValue`, in the order in which they were written.
    * @param revision  not before `compactedRevision`
    */
-  async *versionsAt(revision: number): AsyncGenerator<readonly Uint8Array[], void, undefined> {
-    for await (const records of currentVersions((how) => this.#historyUpTo(revision, how))) {
+  async *versionsAt(
+    revision: number,
+    options?: Pick<RecordsOptions, 'reuseMemory'>,
+  ): AsyncGenerator<readonly Uint8Array[], void, undefined> {
+    for await (const records of currentVersions((how) => this.#historyUpTo(revision, how ?? options))) {
       // The row that bumps the revision of a restored store is empty.
       yield records.filter(([key, value]) => !isTombstone(key) && value.length > 0).map(([, value]) => value);
     }

@@ -15,7 +15,7 @@ const CONCURRENT_CHUNKS = 3;
 const CHUNK_BYTES = 256 << 10;
 /** Room for headers, so that data that does not shrink needs no second output buffer. */
 const OVERHEAD_BYTES = 1 << 10;
-/** A chunk is judged by the beginning and the end of each part. The end is as long as gzip's window, to show repeated values. */
+/** A chunk is judged by the beginning of each part, and by its end. The end is as long as gzip's window, to show repeated values. */
 const PART_BYTES = 256 << 10;
 const HEAD_BYTES = 4 << 10;
 const TAIL_BYTES = 32 << 10;
@@ -27,21 +27,24 @@ export type Compress = (chunk: Uint8Array) => Promise<Uint8Array>;
 
 export const compress: Compress = async (chunk) => {
   const level = (await isCompressible(chunk)) ? LEVEL : constants.Z_NO_COMPRESSION;
-  return promisify(gzip)(chunk, { level, chunkSize: CHUNK_BYTES + OVERHEAD_BYTES });
+  return promisify(gzip)(chunk, { level, chunkSize: chunk.length + OVERHEAD_BYTES });
 };
 
-/** Runs in the thread pool: the samples of random data take as long as its SHA-256. */
 async function isCompressible(chunk: Uint8Array): Promise<boolean> {
   if (chunk.length <= TAIL_BYTES) return true;
-  const shrinks = async (sample: Uint8Array): Promise<boolean> => {
-    const { length } = await promisify(deflateRaw)(sample, { level: LEVEL, chunkSize: sample.length + OVERHEAD_BYTES });
-    return length <= MAX_SIZE_RATIO * sample.length;
-  };
-  for (let at = 0; at < chunk.length; at += PART_BYTES) {
-    const part = chunk.subarray(at, at + PART_BYTES);
-    if ((await shrinks(part.subarray(0, HEAD_BYTES))) || (await shrinks(part.subarray(-TAIL_BYTES)))) return true;
+  for (let at = 0; at + HEAD_BYTES <= chunk.length; at += PART_BYTES) {
+    if (entropyOf(chunk.subarray(at, at + HEAD_BYTES)) <= MAX_SIZE_RATIO) return true;
   }
-  return false;
+  const options = { level: LEVEL, chunkSize: TAIL_BYTES + OVERHEAD_BYTES };
+  return (await promisify(deflateRaw)(chunk.subarray(-TAIL_BYTES), options)).length <= MAX_SIZE_RATIO * TAIL_BYTES;
+}
+
+/** The share of its size that a sample keeps if each byte is coded by its frequency. Costs far less than a trial. */
+function entropyOf(sample: Uint8Array): number {
+  const counts = new Uint32Array(256);
+  for (let i = 0; i < sample.length; i++) counts[sample[i]!]!++;
+  const bits = counts.reduce((sum, count) => (count === 0 ? sum : sum + count * Math.log2(sample.length / count)), 0);
+  return bits / (8 * sample.length);
 }
 
 /** Compresses several chunks at a time, and keeps their order. The chunks must not change. */

@@ -1,4 +1,5 @@
 import { type DirectoryLock, DirectoryLockedError, type File, type FileSystem } from '@kontiki/std';
+import { writeChunks } from '../../files/write-chunks.js';
 import { BackupError, diskError, isBackupError, missing } from '../errors.js';
 import { uniqueName } from '../hashes.js';
 import { chunksOf } from './scratch.js';
@@ -63,12 +64,7 @@ export class DirectoryStorage implements Storage {
     const temporary = `${path}.${uniqueName()}${TEMPORARY_SUFFIX}`;
     const file = await this.#fileSystem.open(temporary, 'create').catch(this.#fail);
     try {
-      let position = 0;
-      for await (const chunk of chunks) {
-        await (async () => file.write([chunk], position))().catch(this.#fail);
-        position += chunk.length;
-      }
-      await file.datasync().catch(this.#fail);
+      await writeChunks(file, chunks, this.#fail);
       await this.#publish(temporary, name).catch(this.#fail);
     } catch (error) {
       // The next writer removes what stays.

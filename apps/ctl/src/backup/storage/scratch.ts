@@ -1,9 +1,10 @@
 import type { File, FileSystem } from '@kontiki/std';
+import { releaseBuffers } from '../../process/buffer-collector.js';
 import { BackupError, diskError } from '../errors.js';
 import { uniqueName } from '../hashes.js';
 import type { Chunks } from './storage.js';
 
-const CHUNK_BYTES = 256 << 10;
+const CHUNK_BYTES = 1 << 20;
 
 /** A part of an open file. */
 export interface Extent {
@@ -59,6 +60,7 @@ export class Scratch implements Extent, AsyncDisposable {
         throw scratchError(this.#directory, error);
       }
       this.end += chunk.length;
+      releaseBuffers(chunk.length);
     }
     return { file: this.file, start, end: this.end };
   }
@@ -75,12 +77,26 @@ function scratchError(directory: string, error: unknown): BackupError {
   return new BackupError('STORAGE', text, { cause: error });
 }
 
+/** Reads the next chunk while the caller works on one. */
 export async function* chunksOf({ file, start, end }: Extent): AsyncGenerator<Uint8Array, void, undefined> {
-  for (let at = start; at < end; ) {
-    const chunk = new Uint8Array(Math.min(CHUNK_BYTES, end - at));
+  const read = async (at: number): Promise<Uint8Array> => {
+    const chunk = Buffer.allocUnsafeSlow(Math.min(CHUNK_BYTES, end - at));
     const bytes = await file.read(chunk, at);
     if (bytes === 0) throw new BackupError('STORAGE', `${file.path} has become shorter while it was read`);
-    yield chunk.subarray(0, bytes);
-    at += bytes;
+    return chunk.subarray(0, bytes);
+  };
+  let next = start < end ? read(start) : undefined;
+  try {
+    for (let at = start; next !== undefined; ) {
+      const chunk: Uint8Array = await next;
+      at += chunk.length;
+      next = at < end ? read(at) : undefined;
+      // Its error is thrown in its turn.
+      next?.catch(() => {});
+      yield chunk;
+      releaseBuffers(chunk.length);
+    }
+  } finally {
+    await next?.catch(() => {});
   }
 }

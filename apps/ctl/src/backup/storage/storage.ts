@@ -33,7 +33,7 @@ export interface Storage {
   read(name: string, start?: number): AsyncIterable<Uint8Array>;
   /**
    * Adds a file. It must appear whole or not at all, and be durable when this resolves. After a `STORAGE` error it may
-   * exist.
+   * exist. The caller does not use the memory of chunks again.
    * @throws BackupError `EXISTS`; what `chunks` throws, and there is no file then
    */
   create(name: string, chunks: Chunks): Promise<void>;

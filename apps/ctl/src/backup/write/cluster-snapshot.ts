@@ -77,7 +77,9 @@ export async function receiveSnapshot(
 
 export async function digestAt(reader: SnapshotReader, revision: number): Promise<KeyDigest> {
   const digest = new KeyDigest();
-  for await (const versions of reader.versionsAt(revision)) for (const version of versions) digest.add(version);
+  for await (const versions of reader.versionsAt(revision, { reuseMemory: true })) {
+    for (const version of versions) digest.add(version);
+  }
   return digest;
 }
 

@@ -1,5 +1,5 @@
-import { Deferred } from '@kontiki/std';
 import { expect, it, vi } from 'vitest';
+import { Deferred } from './deferred.js';
 import { SYNC_BYTES, SyncingSink } from './syncing-sink.js';
 
 /** A sink whose first fsync is running, and which has written more since it began. */

@@ -1,11 +1,10 @@
-import type { PageSink } from '@kontiki/bbolt';
-import type { File } from '@kontiki/std';
+import type { File } from './file-system.js';
 
 /** An fsync starts in the background when so many bytes were written since the previous one started. */
 export const SYNC_BYTES: number = 8 * 2 ** 20;
 
 /** Writes a file and fsyncs it meanwhile, so that the disk works at the same time as the processor. */
-export class SyncingSink implements PageSink {
+export class SyncingSink {
   readonly #file: Pick<File, 'write' | 'datasync'>;
   #unsyncedBytes = 0;
   /** Never rejects. */
@@ -18,10 +17,15 @@ export class SyncingSink implements PageSink {
   }
 
   /** Does not wait for an fsync. Rejects if an earlier one has failed. */
-  async write(bytes: Uint8Array, position: number): Promise<void> {
+  write(bytes: Uint8Array, position: number): Promise<void> {
+    return this.writeAll([bytes], position);
+  }
+
+  /** Like {@link write}, for consecutive chunks. */
+  async writeAll(chunks: readonly Uint8Array[], position: number): Promise<void> {
     this.#throwIfFailed();
-    await this.#file.write([bytes], position);
-    this.#unsyncedBytes += bytes.length;
+    await this.#file.write(chunks, position);
+    for (const { length } of chunks) this.#unsyncedBytes += length;
     if (this.#unsyncedBytes >= SYNC_BYTES) this.#syncing ??= this.#syncInBackground();
   }
 
