@@ -30,6 +30,8 @@ const MIN_CALL_MS = 200;
 const SLOW_CALL_MS = 1000;
 /** How long a call waits for a handshake, which a joining member delays for minutes, before it tries another server. */
 const HANDSHAKE_MS = 500;
+/** The default reason of an abort would capture a stack trace each time. */
+const ENDED = new Error('the proxy has ended the call');
 
 interface Connection {
   readonly channel: Channel;
@@ -96,7 +98,7 @@ export class UpstreamServer {
   ): Promise<Uint8Array> {
     const call = this.#begin(kind, isRepeatable);
     // A lock must not be acquired for a client that has left.
-    client?.onCancel(() => (kind === 'wait' ? call.aborted.abort() : this.#cancel(call)));
+    client?.onCancel(() => (kind === 'wait' ? call.aborted.abort(ENDED) : this.#cancel(call)));
     try {
       return await call.connection.channel.unary(path, message, { ...options, signal: call.aborted.signal });
     } catch (error) {
@@ -178,7 +180,7 @@ export class UpstreamServer {
 
   #cancel(call: OpenCall): void {
     const abort = (): void => {
-      call.aborted.abort();
+      call.aborted.abort(ENDED);
       this.#end(call);
     };
     const remainingMs = call.startedMs + MIN_CALL_MS - this.#clock.monotonic();
@@ -188,7 +190,7 @@ export class UpstreamServer {
 
   #interrupt(call: OpenCall): void {
     call.isInterrupted = true;
-    call.aborted.abort();
+    call.aborted.abort(ENDED);
   }
 
   /** @returns the error for the caller */

@@ -86,6 +86,7 @@ export class GrpcChannel implements AsyncClosable {
       messages: {
         maxReceiveBytes: limits.maxMessageBytes,
         maxInflateRatio: Number.POSITIVE_INFINITY,
+        trustsLengths: true,
         inflate: nodeInflate,
       },
       streamWindowBytes: limits.streamWindowBytes,

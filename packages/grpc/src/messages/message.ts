@@ -7,6 +7,7 @@ export const PREFIX_BYTES = 5;
 const COMPRESSED = 1;
 const EMPTY: Buffer = Buffer.alloc(0);
 const FIRST_BODY_BYTES = 16 * 1024;
+const GROWTH_FACTOR = 4;
 /** Messages that decompress to at most this length are not checked for their ratio: zeros compress very well. */
 const RATIO_FREE_BYTES = 256 * 1024;
 
@@ -22,6 +23,8 @@ export interface MessageOptions {
   readonly maxReceiveBytes: number;
   readonly maxInflateRatio: number;
   readonly inflate: Inflate;
+  /** Whether memory is allocated for the announced length of a message, which saves copying it as it grows. */
+  readonly trustsLengths?: true;
 }
 
 /** With the text of gRPC. */
@@ -62,8 +65,8 @@ function inflateMessage(bytes: Uint8Array, options: MessageOptions): Uint8Array 
 }
 
 /**
- * Assembles messages from the payloads of DATA frames. A message within one payload is not copied. Allocates memory for
- * received bytes, not for announced ones.
+ * Assembles messages from the payloads of DATA frames. A message within one payload is not copied. By default it allocates
+ * memory for received bytes, not for announced ones.
  */
 export class MessageReader {
   readonly #encoding: string;
@@ -175,7 +178,10 @@ export class MessageReader {
 
   #ensureCapacity(bytes: number): void {
     if (this.#body.length >= bytes) return;
-    const larger = Math.min(this.#length, Math.max(bytes, this.#body.length * 2, FIRST_BODY_BYTES));
+    // Sizes are counted down from the whole length, so that all copies together are at most a third of it.
+    const leastBytes = this.#options.trustsLengths ? this.#length : Math.max(bytes, FIRST_BODY_BYTES);
+    let larger = this.#length;
+    while (larger >= GROWTH_FACTOR * leastBytes) larger = Math.ceil(larger / GROWTH_FACTOR);
     const body = Buffer.allocUnsafeSlow(larger);
     this.#body.copy(body, 0, 0, this.#bodyBytes);
     this.#body = body;
