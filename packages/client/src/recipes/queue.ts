@@ -13,6 +13,7 @@ import { type Claim, QueueItem } from './queue-item.js';
 import { type AcquireOptions, checkAcquireOptions } from './queued-key.js';
 import { retryUntilAnswered } from './retry-until-answered.js';
 import { openSession, type Session } from './session.js';
+import { type Turn, withTurn } from './turn.js';
 import { withWaitLimit } from './wait-limit.js';
 
 /** Options of {@link Queue.put}. */
@@ -26,6 +27,8 @@ const PRIORITY: Kind = {
   accepts: (value) => Number.isInteger(value) && (value as number) >= 0 && (value as number) <= 0xffff,
 };
 const PUT_OPTIONS: KindsOf<PutElementOptions> = { ...REQUEST_OPTIONS, priority: PRIORITY };
+
+let queues = 0;
 
 /** Stands for the value of an item that the codec rejects. */
 class InvalidItem {
@@ -46,6 +49,10 @@ export class Queue<V = string, In = V> {
   readonly #claims: Namespace<Uint8Array>;
   /** The revisions of the items that the codec has rejected. They are passed over until they change. */
   #invalid: Map<string, number> = new Map();
+  /** The items that calls of `take` are trying to claim. */
+  readonly #claiming: Set<string> = new Set();
+  /** Consumers take turns only with those of the same object, because another codec may accept other items. */
+  readonly #id: number = queues++;
 
   /** @internal */
   constructor(space: Namespace, name: string, codec: Codec<V, In>) {
@@ -82,7 +89,7 @@ export class Queue<V = string, In = V> {
         calls,
         options,
         this.name,
-        (end, onMustWait) => this.#next(session, end, onMustWait),
+        (end, onMustWait) => withTurn(this.#space, end, (turn) => this.#next(session, turn, end, onMustWait)),
         session.signal,
       );
       session.signal.throwIfAborted();
@@ -101,7 +108,7 @@ export class Queue<V = string, In = V> {
     return kvs.filter(isElement).length;
   }
 
-  async #next(session: Session, signal: AbortSignal, onMustWait: () => void): Promise<Claim<V>> {
+  async #next(session: Session, turn: Turn, signal: AbortSignal, onMustWait: () => void): Promise<Claim<V>> {
     const { calls } = this.#space.connection;
     const read = this.#space
       .txn()
@@ -120,14 +127,17 @@ export class Queue<V = string, In = V> {
       const free = items
         .filter(({ id }) => !taken.has(id) && !this.#invalid.has(id))
         .sort((a, b) => priorityOf(a.id) - priorityOf(b.id) || a.createRevision - b.createRevision);
-      for (const { id } of free) {
+      // The next waiter can claim the next item meanwhile.
+      if (free.length > 1) turn.end();
+      for (const id of this.#inClaimOrder(free)) {
+        this.#claiming.add(id);
         const own = await this.#claim(
           `${this.name}/items/${id}`,
           `${this.name}/taken/${id}`,
           session,
           signal,
           onMustWait,
-        );
+        ).finally(() => this.#claiming.delete(id));
         if (own === undefined) continue;
         const { value } = own;
         if (!(value instanceof InvalidItem)) return { ...own, value };
@@ -135,12 +145,31 @@ export class Queue<V = string, In = V> {
         await this.#passOver(own, value.error, session);
       }
       // Other consumers have taken all of them. There may be new ones.
-      if (free.length > 0) continue;
-      onMustWait();
-      const changes = followState(this.#keys, { prefix: '' }, { from: revision + 1, as: 'none', signal });
-      for await (const event of changes) {
-        if (event.type === 'reset' || (event.type === 'put') === toLatin1(event.key).startsWith('items/')) break;
+      if (free.length > 0) {
+        await turn.take(this.name, `claim in ${this.#id}`);
+        continue;
       }
+      onMustWait();
+      // Only the first waiter watches, so that a new item does not make all of them read.
+      if (!(await turn.take(this.name, `wait in ${this.#id}`))) await turn.idle(this.#waitForItem(revision, signal));
+    }
+  }
+
+  /** Passes over the items that concurrent calls are claiming. If no other is left, it competes for the first of them. */
+  *#inClaimOrder(free: readonly { readonly id: string }[]): Generator<string> {
+    let passed: string | undefined;
+    for (const { id } of free) {
+      if (this.#claiming.has(id)) passed ??= id;
+      else yield id;
+    }
+    if (passed !== undefined) yield passed;
+  }
+
+  /** Resolves when an item may have become free after `revision`. */
+  async #waitForItem(revision: number, signal: AbortSignal): Promise<void> {
+    const changes = followState(this.#keys, { prefix: '' }, { from: revision + 1, as: 'none', signal });
+    for await (const event of changes) {
+      if (event.type === 'reset' || (event.type === 'put') === toLatin1(event.key).startsWith('items/')) return;
     }
   }
 

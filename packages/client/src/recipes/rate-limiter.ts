@@ -1,11 +1,11 @@
 import { checkOptions, type Kind, type KindsOf, POSITIVE, required } from '../arguments.js';
 import { LinkedAbortController } from '../async/linked-abort-controller.js';
-import { backOff } from '../calls/outage.js';
 import type { Namespace } from '../kv/namespace.js';
 import { type Duration, isLongDuration, toMs, unitHint } from '../values/duration.js';
 import { toBytes } from '../values/key.js';
 import { checkNamed } from './named.js';
 import { retryUntilAnswered } from './retry-until-answered.js';
+import { type Turn, withTurn } from './turn.js';
 import { WAIT_OPTIONS, type WaitOptions, withWaitLimit } from './wait-limit.js';
 import { waitUntilFewerThan } from './wait-strategy.js';
 import { WindowAge } from './window-age.js';
@@ -50,52 +50,61 @@ export class RateLimiter {
   /** Resolves when a permit is available. @throws EtcdError `DEADLINE_EXCEEDED` if there is none within `wait` */
   async take(options: WaitOptions = {}): Promise<void> {
     checkOptions(options, WAIT_OPTIONS);
+    const space = this.#space;
+    return withWaitLimit(space.connection.calls, options, this.name, (signal, onMustWait) =>
+      withTurn(space, signal, (turn) => this.#take(turn, signal, onMustWait)),
+    );
+  }
+
+  async #take(turn: Turn, signal: AbortSignal, onMustWait: () => void): Promise<void> {
     const { name } = this;
     const space = this.#space;
     const { calls } = space.connection;
-    return withWaitLimit(calls, options, name, async (signal, onMustWait) => {
-      let hasWaited = false;
-      // A repeated write can waste a permit, but never exceeds the limit.
-      const request = <T>(call: () => Promise<T>): Promise<T> =>
-        hasWaited ? retryUntilAnswered(calls, signal, call) : call();
-      for (let failures = 0; ; failures++) {
-        if (failures > 0) await backOff(calls, { baseMs: 4, maxMs: 500 }, failures, signal);
-        const read = space.txn().then((t) => [t.get(name)]);
-        const { revision, results } = await request(() => read.commit({ signal }));
-        const { kv } = results[0];
-        const window = kv?.lease === undefined ? undefined : { createRevision: kv.createRevision, lease: kv.lease };
-        if (window !== undefined) this.#age.seen(window);
-        if (kv === undefined) {
-          const { ok } = await request(() => space.create(name, '1', { ttl: `${this.#perMs}ms`, signal }));
-          if (ok) return;
-          // Another value than a number blocks the limiter.
-        } else if (!(Number(kv.value) < this.#limit)) {
-          // A key that no limiter has written blocks until it is deleted.
-          const isWindow = window !== undefined && Number(kv.value) >= this.#limit;
-          const leftMs = isWindow ? await this.#age.leftMs(window, signal) : undefined;
-          if (leftMs !== undefined && leftMs <= 0) {
-            const end = space
-              .txn()
-              .if((t) => [t.mod(name).eq(kv.modRevision)])
-              .then((t) => [t.delete(toBytes(name))]);
-            // A repetition has no effect.
-            await retryUntilAnswered(calls, signal, () => end.commit({ signal }));
-          } else {
-            onMustWait();
-            hasWaited = true;
-            signal.throwIfAborted();
-            await this.#waitForEnd(revision, leftMs, signal);
-          }
-          failures = 0;
+    let hasWaited = false;
+    // A repeated write can waste a permit, but never exceeds the limit.
+    const request = <T>(call: () => Promise<T>): Promise<T> =>
+      hasWaited ? retryUntilAnswered(calls, signal, call) : call();
+    for (;;) {
+      const read = space.txn().then((t) => [t.get(name)]);
+      const { revision, results } = await request(() => read.commit({ signal }));
+      const { kv } = results[0];
+      const window = kv?.lease === undefined ? undefined : { createRevision: kv.createRevision, lease: kv.lease };
+      if (window !== undefined) this.#age.seen(window);
+      if (kv === undefined) {
+        const { ok } = await request(() => space.create(name, '1', { ttl: `${this.#perMs}ms`, signal }));
+        if (ok) return;
+        // Another value than a number blocks the limiter.
+      } else if (!(Number(kv.value) < this.#limit)) {
+        // A key that no limiter has written blocks until it is deleted.
+        const isWindow = window !== undefined && Number(kv.value) >= this.#limit;
+        const leftMs = isWindow ? await this.#age.leftMs(window, signal) : undefined;
+        if (leftMs !== undefined && leftMs <= 0) {
+          const end = space
+            .txn()
+            .if((t) => [t.mod(name).eq(kv.modRevision)])
+            .then((t) => [t.delete(toBytes(name))]);
+          // A repetition has no effect.
+          await retryUntilAnswered(calls, signal, () => end.commit({ signal }));
         } else {
-          const value = `${Number(kv.value) + 1}`;
-          const { ok } = await request(() =>
-            space.update(name, value, { ifModRevision: kv.modRevision, lease: 'keep', signal }),
-          );
-          if (ok) return;
+          onMustWait();
+          hasWaited = true;
+          signal.throwIfAborted();
+          // Only the first waiter of a client watches the window, so that its end does not make all of them read.
+          const isOutdated = await turn.take(name, `window ${this.#limit} ${this.#perMs}`);
+          if (!isOutdated) await turn.idle(this.#waitForEnd(revision, leftMs, signal));
         }
+        turn.resetBackoff();
+        continue;
+      } else {
+        const value = `${Number(kv.value) + 1}`;
+        const { ok } = await request(() =>
+          space.update(name, value, { ifModRevision: kv.modRevision, lease: 'keep', signal }),
+        );
+        if (ok) return;
       }
-    });
+      // A caller that has waited for a window keeps its place.
+      await (hasWaited ? turn.backOff() : turn.afterConflict(name));
+    }
   }
 
   /** Resolves when the key is deleted after `revision`, or after `leftMs`. */

@@ -14,17 +14,16 @@ import {
   TEXT,
 } from '../arguments.js';
 import { REQUEST_OPTIONS, type RequestOptions } from '../calls/call-executor.js';
-import { backOff } from '../calls/outage.js';
 import { EtcdError, isEtcdError } from '../errors.js';
 import { historyChanged } from '../history/history.js';
 import type { Store } from '../kv/store.js';
-import type { Backoff } from '../policy/retry.js';
 import type { Condition } from '../txn/condition.js';
 import type { Op } from '../txn/op.js';
 import type { LeaseRef } from '../values/ids.js';
 import { toBytes } from '../values/key.js';
 import type { KeyValue } from '../values/key-value.js';
 import { TrackedRead } from './tracked-read.js';
+import { type Turn, withTurn } from './turn.js';
 
 /**
  * Which concurrent changes cause a transaction to run again. Each level allows more than the one before:
@@ -61,6 +60,12 @@ const STORE: Kind = {
 interface ReadSnapshot<V> {
   readonly revision: number;
   readonly kvs: ReadonlyMap<string, KeyValue<V> | undefined>;
+}
+
+/** The current state of the keys that a transaction has read, after its commit has failed. */
+interface Conflict<V> extends ReadSnapshot<V> {
+  /** A key that another caller has changed. */
+  readonly key: string | undefined;
 }
 
 /** A pending write. */
@@ -159,9 +164,9 @@ export class Tx<V = string, In = V> {
    * Sends all writes if there was no conflict.
    *
    * @internal
-   * @returns `undefined` after a success; else the current state of the keys that were read
+   * @returns `undefined` after a success
    */
-  async commit(): Promise<ReadSnapshot<V> | undefined> {
+  async commit(): Promise<Conflict<V> | undefined> {
     const reads = new Map<string, KeyValue<V> | undefined>();
     for (const [key, read] of this.#reads) reads.set(key, await read);
     const snapshot = await this.#snapshot;
@@ -177,10 +182,9 @@ export class Tx<V = string, In = V> {
       .else((t) => keys.map((key) => t.get(key)))
       .commit({ signal: this.#options.signal, timeout: this.#options.timeout });
     if (result.succeeded) return undefined;
-    return {
-      revision: result.revision,
-      kvs: new Map(keys.map((key, index) => [key, result.results[index]!.kv])),
-    };
+    const kvs = new Map(keys.map((key, index) => [key, result.results[index]!.kv]));
+    const changed = keys.find((key) => kvs.get(key)?.modRevision !== reads.get(key)?.modRevision);
+    return { revision: result.revision, kvs, key: changed ?? [...this.#writes.keys()].find((key) => !reads.has(key)) };
   }
 
   #checkUse(key: string): void {
@@ -240,9 +244,6 @@ export class Tx<V = string, In = V> {
   }
 }
 
-/** After a conflict the current values are known, so the next run is fast. The delay is for repeated conflicts. */
-const CONFLICT: Backoff = { baseMs: 4, maxMs: 500 };
-
 /**
  * Runs a function as a transaction. It reads and writes as if there were no other clients, and runs again after a
  * conflict. So it must have no other effects. If it throws, or returns without awaiting a read, nothing is written.
@@ -264,30 +265,42 @@ export async function stm<T, V = string, In = V>(
   check('client', client, STORE);
   check('body', body, CALLBACK);
   checkOptions(options, STM_OPTIONS);
-  const { prefetch = [], attempts = Number.POSITIVE_INFINITY, signal } = options;
-  let prefetched: ReadSnapshot<V> | undefined;
+  return withTurn(client, options.signal, (turn) => runUntilCommitted(client, body, options, turn));
+}
+
+async function runUntilCommitted<T, V, In>(
+  client: Store<V, In>,
+  body: (tx: Tx<V, In>) => T | PromiseLike<T>,
+  options: StmOptions,
+  turn: Turn,
+): Promise<T> {
+  const { prefetch = [], attempts = Number.POSITIVE_INFINITY } = options;
+  let conflict: Conflict<V> | undefined;
   const { history } = client.connection.calls;
   let { generation } = history;
   for (let attempt = 1; attempt <= attempts; attempt++) {
-    if (attempt > 2) await backOff(client.connection.calls, CONFLICT, attempt - 2, signal);
-    if (generation !== history.generation) [generation, prefetched] = [history.generation, undefined];
+    // After a wait, a run with the values of the conflict could succeed only if nobody has written meanwhile.
+    const isOutdated = attempt > 1 && (await turn.afterConflict(conflict?.key));
+    if (generation !== history.generation) [generation, conflict] = [history.generation, undefined];
     let isCommitting = false;
     try {
-      if (prefetched === undefined && prefetch.length > 0) prefetched = await fetch(client, prefetch, options);
+      let prefetched: ReadSnapshot<V> | undefined = isOutdated ? undefined : conflict;
+      const keys = conflict === undefined ? prefetch : [...conflict.kvs.keys()];
+      if (prefetched === undefined && keys.length > 0) prefetched = await fetch(client, keys, options);
       const tx = new Tx(client, options, prefetched);
-      const result = await tx.run(body);
+      const result = await turn.run(() => tx.run(body));
       // In a new history, other values can have the revisions that were read.
       if (generation !== history.generation) continue;
       isCommitting = true;
-      prefetched = await tx.commit();
-      if (prefetched !== undefined) continue;
+      conflict = await tx.commit();
+      if (conflict !== undefined) continue;
       if (generation === history.generation) return result;
       throw historyChanged('the transaction was committed meanwhile, and may rest on values from before');
     } catch (error) {
       // The snapshot is too old, which is treated like a conflict.
       const isVoid = !isCommitting && generation !== history.generation && isEtcdError(error, 'FUTURE_REVISION');
       if (!isVoid && !isEtcdError(error, 'COMPACTED')) throw error;
-      prefetched = undefined;
+      conflict = undefined;
     }
   }
   throw new EtcdError('FAILED_PRECONDITION', `others were faster than the transaction, ${attempts} times`);
