@@ -1,6 +1,7 @@
 import { checkOptions, POSITIVE, required } from '../arguments.js';
 import { REQUEST_OPTIONS, type RequestOptions } from '../calls/call-executor.js';
 import { EtcdError } from '../errors.js';
+import { historyChanged } from '../history/history.js';
 import type { Namespace } from '../kv/namespace.js';
 import { idOf, LEASE, type LeaseRef } from '../values/ids.js';
 import { toBytes } from '../values/key.js';
@@ -9,8 +10,9 @@ import { Candidates } from './candidates.js';
 import { HeldKey } from './held-key.js';
 import { checkNamed, checkQueuedName } from './named.js';
 import { ACQUIRE_OPTIONS, type AcquireOptions, acquireInOrder, type QueuedKey } from './queued-key.js';
+import { retryUntilAnswered } from './retry-until-answered.js';
 import { WAIT_OPTIONS, type WaitOptions, withWaitLimit } from './wait-limit.js';
-import { waitUntilFewerThan } from './wait-strategy.js';
+import { type ReadKeys, waitUntilFewerThan, waitUntilNone } from './wait-strategy.js';
 
 /** A barrier: callers of `wait` are blocked as long as its key exists. */
 export class Barrier {
@@ -91,12 +93,23 @@ export class BarrierParticipant extends HeldKey {
     checkOptions(options, WAIT_OPTIONS);
     await this.queuedKey.release();
     const space = this.#space;
-    await withWaitLimit(space.connection.calls, options, this.#name, async (signal, onMustWait) => {
-      const parties = new Candidates(space, this.#name);
-      const { kvs, revision } = await parties.store.list({ prefix: '', signal }).all();
-      const keys = kvs.filter((kv) => parties.has(kv)).map(({ key }) => key);
-      if (keys.length > 0) onMustWait();
-      await waitUntilFewerThan(parties.store, { prefix: '' }, { keys, revision, fewerThan: 1 }, signal);
+    const { calls } = space.connection;
+    await withWaitLimit(calls, options, this.#name, async (signal, onMustWait) => {
+      const blockers = new Candidates(space, this.#name);
+      /** Keys that are created after the first read are not waited for. */
+      let first: { readonly revision: number; readonly generation: number } | undefined;
+      const read = async (limit: number): Promise<ReadKeys> => {
+        // The newest usually leaves last. If not, the random order of lease ids keeps the number of reads logarithmic.
+        const sort = first === undefined ? (['create', 'desc'] as const) : undefined;
+        const query = { limit, maxCreateRevision: first?.revision, sort };
+        const txn = blockers.store.txn().then((t) => [t.get({ prefix: '' }, query)]);
+        const commit = () => txn.commit({ signal });
+        const { revision, results } = await (first ? retryUntilAnswered(calls, signal, commit) : commit());
+        first ??= { revision, generation: calls.history.generation };
+        if (first.generation !== calls.history.generation) throw historyChanged();
+        return { ...results[0], revision };
+      };
+      await waitUntilNone({ blockers, signal }, read, onMustWait);
     });
   }
 }

@@ -3,10 +3,11 @@ import type { EtcdError } from '../errors.js';
 import type { Namespace } from '../kv/namespace.js';
 import type { Store } from '../kv/store.js';
 import { text } from '../typed/codec.js';
+import type { Range } from '../values/key.js';
 import { Entry, type KeyValue } from '../values/key-value.js';
 
 /** A key as {@link Candidates} reads it. If the value is not text, it is the error to throw when it is used. */
-type Read = KeyValue<string | EtcdError | undefined, Uint8Array>;
+export type Read = KeyValue<string | EtcdError | undefined, Uint8Array>;
 
 /**
  * The keys of all callers that hold or wait for the same thing: `<name>/<lease id in hexadecimal>`, attached to that
@@ -22,13 +23,18 @@ export class Candidates {
    * leaves out the lease otherwise.
    */
   readonly store: Store<string | EtcdError, never, Uint8Array>;
-  readonly #name: string;
+  readonly name: string;
+  /** The parts of `store` that can have candidates. */
+  readonly ranges: readonly Range[];
   readonly #kinds: readonly string[];
 
   /** @param kinds  if given, the keys are `<name>/<kind><lease id>` */
   constructor(space: Namespace, name: string, kinds: readonly string[] = ['']) {
-    this.#name = name;
+    this.name = name;
     this.#kinds = kinds;
+    // Readers do not wait for each other, and there can be many of them.
+    const skipsReaders = kinds.includes('write/') && !kinds.includes('read/');
+    this.ranges = skipsReaders ? [LEASE_IDS, { prefix: 'write/' }] : [{ prefix: '' }];
     const below = space.namespace(`${name}/`, { keys: 'bytes' });
     this.store = below.store<string | EtcdError, never>({ value: text, onInvalid: (_, error) => error });
   }
@@ -46,7 +52,7 @@ export class Candidates {
 
   /** The absolute key of a candidate. */
   keyOf({ key }: Pick<Read, 'key'>): string {
-    return `${this.#name}/${toLatin1(key)}`;
+    return `${this.name}/${toLatin1(key)}`;
   }
 
   /** A candidate with its value. @throws EtcdError `INVALID_VALUE` if it is not text */
@@ -62,9 +68,9 @@ export class Candidates {
    *
    * @param read  reads the first `limit` keys
    */
-  async first<Range extends { readonly kvs: readonly Read[]; readonly more: boolean }>(
-    read: (limit: number) => Promise<Range>,
-  ): Promise<{ readonly range: Range; readonly candidate: Read | undefined }> {
+  async first<Result extends { readonly kvs: readonly Read[]; readonly more: boolean }>(
+    read: (limit: number) => Promise<Result>,
+  ): Promise<{ readonly range: Result; readonly candidate: Read | undefined }> {
     for (let limit = 1; ; limit *= 32) {
       const range = await read(limit);
       const candidate = range.kvs.find((kv) => this.has(kv));
@@ -75,6 +81,9 @@ export class Candidates {
 
 /** The kinds of keys of locks and semaphores, readers and writers. Those of one name exclude each other. */
 export const ALL_LOCKS: readonly string[] = ['', 'read/', 'write/'];
+
+/** Contains all keys that begin with a lease id. */
+const LEASE_IDS: Range = { start: '-', end: 'g' };
 
 /** The end of a candidate's key; see {@link candidateKey}. */
 const LEASE_ID = /^-?[1-9a-f][\da-f]{0,15}(?:-\d+)?$/;
