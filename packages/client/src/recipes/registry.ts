@@ -157,8 +157,6 @@ export class Registration implements AsyncClosable {
         kvs: [kv],
         revision,
       } = await retryUntilAnswered(calls, signal, read);
-      if (!isFollowing) void followKey(this.#space, { key, revision, signal }, onChange);
-      isFollowing = true;
       const isHealthy = this.#isHealthy;
       const isOwn = kv?.lease === session.lease.id;
       const lacksLease = kv !== undefined && kv.lease === undefined;
@@ -187,6 +185,9 @@ export class Registration implements AsyncClosable {
         if (succeeded && needsRepair) await calls.sleep(RELIST_DELAY_MS, signal);
         continue;
       }
+      // Not before the first write, whose event would cause another read.
+      if (!isFollowing) void followKey(this.#space, { key, revision, signal }, onChange);
+      isFollowing = true;
       if (isHealthy !== undefined) onSettled();
       await unlessAborted(changed, signal);
     }
