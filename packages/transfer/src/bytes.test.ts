@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { encodeText, endOfPrefix, fromBytes, parseKey, showKey } from './bytes.js';
+import { decodeText, encodeText, endOfPrefix, fromBytes, fromUtf8, parseKey, showKey } from './bytes.js';
 
 const anyKey = fc.uint8Array({ maxLength: 12 }).map(fromBytes);
 
@@ -9,6 +9,15 @@ it('shows every key as text that stands for no other key', () => {
   fc.assert(
     fc.property(fc.oneof(anyKey, text), (key) => {
       expect(parseKey(showKey(key))).toBe(key);
+    }),
+  );
+});
+
+it('takes the same bytes for UTF-8 as the decoder does', () => {
+  const text = fc.string({ unit: 'binary' }).map(encodeText);
+  fc.assert(
+    fc.property(fc.oneof(fc.uint8Array({ maxLength: 4 }), text), (bytes) => {
+      expect(fromUtf8(fromBytes(bytes))).toBe(decodeText(bytes));
     }),
   );
 });

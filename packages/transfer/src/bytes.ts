@@ -43,9 +43,13 @@ export function toUtf8(text: string): string {
   return NOT_ASCII.test(text) ? fromBytes(encodeText(text)) : text;
 }
 
+/** Most binary values have such bytes. The decoder would report them with an exception, which takes much longer. */
+const NEVER_UTF8 = /[\xc0\xc1\xf5-\xff]|[^\x80-\xff][\x80-\xbf]|[\xc2-\xf4][^\x80-\xbf]/;
+
 /** {@link decodeText} of one character per byte. */
 export function fromUtf8(bytes: string): string | undefined {
-  return NOT_ASCII.test(bytes) ? decodeText(toBytes(bytes)) : bytes;
+  if (!NOT_ASCII.test(bytes)) return bytes;
+  return NEVER_UTF8.test(bytes) ? undefined : decodeText(toBytes(bytes));
 }
 
 /** A character in UTF-8, else a single byte. */
@@ -94,4 +98,16 @@ export function parseKey(text: string): Key {
 export function endOfPrefix(prefix: Key): Key {
   const stem = prefix.replace(/\xff+$/, '');
   return stem === '' ? '\0' : stem.slice(0, -1) + String.fromCharCode(stem.charCodeAt(stem.length - 1) + 1);
+}
+
+/** The longest prefix of all keys. */
+export function commonStartOf(keys: readonly Key[]): Key {
+  let start = keys[0] ?? '';
+  for (const key of keys) {
+    if (key.startsWith(start)) continue;
+    let length = 0;
+    while (key[length] === start[length]) length++;
+    start = start.slice(0, length);
+  }
+  return start;
 }

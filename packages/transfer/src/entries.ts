@@ -1,4 +1,4 @@
-import { type Key, showKey, toUtf8 } from './bytes.js';
+import { commonStartOf, type Key, showKey, toUtf8 } from './bytes.js';
 import { MAX_FILE_BYTES, MAX_KEYS } from './limits.js';
 import { type MessageId, TransferError } from './messages.js';
 import { Budget, type Node } from './node.js';
@@ -144,13 +144,7 @@ export class Entries {
 
   /** The folder that all keys are in, as the file has them. */
   get commonPrefix(): Key {
-    let folder = this.#all[0]?.key ?? '';
-    for (const { key } of this.#all) {
-      if (key.startsWith(folder)) continue;
-      let length = 0;
-      while (key[length] === folder[length]) length++;
-      folder = folder.slice(0, length);
-    }
+    const folder = commonStartOf(this.#all.map(({ key }) => key));
     return folder.slice(0, folder.lastIndexOf('/') + 1);
   }
 

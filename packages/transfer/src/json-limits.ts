@@ -39,7 +39,8 @@ export function checkJsonLimits(text: string): void {
   }
 }
 
-function closingQuote(text: string, opening: number): number {
+/** The place at which a string ends; the length of the text if it does not. */
+export function closingQuote(text: string, opening: number): number {
   for (let at = text.indexOf('"', opening + 1); at >= 0; at = text.indexOf('"', at + 1)) {
     let before = at - 1;
     while (text.charCodeAt(before) === BACKSLASH) before--;

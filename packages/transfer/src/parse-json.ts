@@ -1,11 +1,11 @@
-import { checkJsonLimits } from './json-limits.js';
+import { checkJsonLimits, closingQuote } from './json-limits.js';
 import { MAX_DEPTH } from './limits.js';
 import { TransferError } from './messages.js';
 import { Budget, type Field, type Node } from './node.js';
 
 const LITERAL = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?(?![\w.])|(?:true|false|null)\b/y;
 // biome-ignore lint/suspicious/noControlCharactersInRegex: JSON forbids them in texts.
-const NOT_VERBATIM = /[\\\x00-\x1f]/;
+const VERBATIM = /^[^\\\x00-\x1f]*$/;
 
 /**
  * Reads one or more documents of JSON, with the comments and trailing commas that editors allow. `JSON.parse` would round
@@ -73,12 +73,11 @@ class JsonParser {
 
   #string(): string {
     const text = this.#text;
-    let end = this.#at + 1;
-    while (end < text.length && text[end] !== '"') end += text[end] === '\\' ? 2 : 1;
+    const end = closingQuote(text, this.#at);
     if (end >= text.length) throw new TransferError('transfer.jsonEnd', { line: this.#line });
     let content = text.slice(this.#at + 1, end);
     try {
-      if (NOT_VERBATIM.test(content)) content = JSON.parse(`"${content}"`) as string;
+      if (!VERBATIM.test(content)) content = JSON.parse(`"${content}"`) as string;
     } catch {
       throw new TransferError('transfer.jsonString', this.#position());
     }

@@ -181,7 +181,7 @@ function decodeStart(bytes: Uint8Array): string {
 }
 
 function normalized(text: string): string {
-  return withoutFence(text.replace(/\r\n?/g, '\n'));
+  return withoutFence(text.includes('\r') ? text.replace(/\r\n?/g, '\n') : text);
 }
 
 /** A text that was copied from Markdown can still be between its fences. No format begins like that. */

@@ -13,8 +13,8 @@ const SECRET_KEYS =
 const SERVICE_KEYS = /(?<![a-z])(?!(?:my|test|public|pub|cache|sort|primary|foreign|partition|routing) )[a-z]+ key$/;
 const KEY_FILES = /\.(?:key|pem|p12|pfx|jks)$/i;
 
-/** The names in JSON, YAML, `.env`, XML and the like. */
-const FIELD_NAMES = /(?<![\p{L}\p{N}_.-])[\p{L}\p{N}_.-]+(?=\\?["']?(?:\s*[:=]|>))/gu;
+/** The names in JSON, YAML, `.env`, XML and the like. It looks back from each mark, since a test for a letter is slow. */
+const FIELD_NAMES = /[:=>](?<=([\p{L}\p{N}_.-]+)(\\?["']?(?:\s*[:=]|>)))/gu;
 /** Kubernetes names a secret in the value of another field: `name: DB_PASSWORD`, `kind: Secret`. */
 const NAMING_FIELDS = /\b(?:name|kind)["']?\s*[:=]\s*["']?([\p{L}\p{N}_.-]+)/gu;
 /** What follows the name of a field that is empty or a switch. */
@@ -36,14 +36,16 @@ export function isSecretName(key: Key): boolean {
 /** Whether a part of a value has a field with such a name, a URL with a password, or a private key. */
 export function containsSecret(excerpt: string): boolean {
   const names = new Set<string>();
-  for (const { 0: name, index } of excerpt.matchAll(FIELD_NAMES)) {
-    const end = index + name.length;
+  for (const { 1: name = '', 2: mark = '', index: markIndex } of excerpt.matchAll(FIELD_NAMES)) {
+    const end = markIndex + 1 - mark.length;
+    const index = end - name.length;
     const isEmpty = NO_VALUE.test(excerpt.slice(end, end + MAX_VALUE_LENGTH));
     if (!isEmpty && !PLUGIN_OPTIONS.test(excerpt.slice(Math.max(end - '-auth'.length, index), end + MAX_VALUE_LENGTH)))
       names.add(name);
   }
   for (const [, name] of excerpt.matchAll(NAMING_FIELDS)) names.add(name!);
-  return CREDENTIALS.test(excerpt.replace(URL_ENDS, ' ')) || [...names].some(hasSecretWord);
+  const hasCredentials = CREDENTIALS.test(excerpt) && CREDENTIALS.test(excerpt.replace(URL_ENDS, ' '));
+  return hasCredentials || [...names].some(hasSecretWord);
 }
 
 function hasSecretWord(name: string): boolean {

@@ -5,8 +5,7 @@
 
 const LONE_BYTE = 0xdc00;
 const LONE_SURROGATE = /\p{Surrogate}/u;
-/** With `u`, which leaves the halves of a pair together. */
-const LONE_BYTES = /([\udc80-\udcff])/gu;
+const ESCAPES = Array.from({ length: 256 }, (_, byte) => `\\x${byte.toString(16).padStart(2, '0')}`);
 
 /** Bytes as text; {@link toBytes} gives them back exactly. */
 export function toText(bytes: Uint8Array): string {
@@ -90,19 +89,25 @@ export function sequenceLength(bytes: Uint8Array, at: number): number {
  * as `\x1b`. Tabs and ends of lines stay.
  */
 export function forTerminal(text: string): string {
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: they are what is looked for.
-  return text.replace(/[\x00-\x08\x0b-\x1f\x7f-\x9f]/g, escapeControl).replace(LONE_BYTES, escapeLone);
+  return escaped(text, '\t\n');
 }
 
 /** The same for one line, such as a cell of a table. */
 export function forCell(text: string): string {
-  return forTerminal(text).replace(/[\t\n]/g, escapeControl);
+  return escaped(text, '');
 }
 
-function escapeControl(character: string): string {
-  return `\\x${character.charCodeAt(0).toString(16).padStart(2, '0')}`;
-}
-
-function escapeLone(character: string): string {
-  return `\\x${loneByte(character)!.toString(16)}`;
+/** A loop, because a replacement with a function takes long for binary data. @param kept  control characters that stay */
+function escaped(text: string, kept: string): string {
+  let result = '';
+  let end = 0;
+  for (let at = 0; at < text.length; at++) {
+    const point = text.codePointAt(at)!;
+    if (point > 0xffff) at++;
+    const isControl = point < 0x20 ? !kept.includes(text[at]!) : point >= 0x7f && point <= 0x9f;
+    if (!isControl && !(point >= 0xdc80 && point <= 0xdcff)) continue;
+    result += text.slice(end, at) + ESCAPES[point & 0xff];
+    end = at + 1;
+  }
+  return result + text.slice(end);
 }
