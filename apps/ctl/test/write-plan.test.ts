@@ -21,7 +21,7 @@ async function printed(store: MemoryStore, onConflict: Parameters<typeof writePl
 }
 
 it.each([
-  ['stop', /: 1\n {2}k1200\nError: keys have changed.*\n128 of 300 keys were written$/, 'theirs'],
+  ['stop', /: 1\n {2}k1200\nError: keys have changed.*\n172 of 300 keys were written$/, 'theirs'],
   ['skip', /: 1\n {2}k1200\nWrote 299 keys\n$/, 'theirs'],
   ['overwrite', /^Wrote 300 keys\n$/, 'v'],
 ] as const)('names a key that has changed meanwhile: --on-conflict=%s', async (onConflict, text, value) => {
@@ -47,7 +47,7 @@ it('does not call a request failed that has timed out', async () => {
     return store.commit(transaction);
   };
   expect(await printed(store, 'overwrite')).toMatch(
-    '128 of 300 keys were written, and it is not known whether 128 more',
+    '128 of 300 keys were written, and it is not known whether 172 more',
   );
 });
 

@@ -33,3 +33,8 @@ export function exceededLimitOf(error: unknown): 'maxTxnOps' | 'maxRequestBytes'
     ? 'maxRequestBytes'
     : undefined;
 }
+
+/** Whether a write that has failed may have an effect. etcd applies the one that fills its quota, and reports an error. */
+export function mayBeApplied(error: unknown): boolean {
+  return !isRefusal((error as Error).message) || isServerError(error, 'NoSpace');
+}

@@ -25,7 +25,9 @@ const anyKey = fc.oneof(
 const value = fc.constantFrom('x', 'y', 'z');
 const lease = fc.constantFrom('', '', 'a1', 'a2');
 const pairs = fc.array(fc.tuple(source, value, lease), { maxLength: 10, size: 'max' });
+const slow = fc.record({ kind: fc.constant('slow' as const), ticks: fc.integer({ min: 1, max: 100 }) });
 const disturbance = fc.oneof<fc.WeightedArbitrary<Disturbance>[]>(
+  { weight: 4, arbitrary: slow },
   { weight: 14, arbitrary: fc.constant({ kind: 'none' }) },
   { weight: 4, arbitrary: fc.record({ kind: fc.constant('put'), key: anyKey, value }) },
   { weight: 1, arbitrary: fc.record({ kind: fc.constant('delete'), key: anyKey }) },
@@ -64,7 +66,7 @@ const UNCERTAIN_REUSE = {
     .map((kind) => (kind === 'put' ? { kind, key: 'a/0', value: 'x' } : { kind })),
   choices: ['same', 'with'],
 };
-const scenario = fc.record({
+const small = fc.record({
   earlier: pairs,
   removed: fc.array(source, { maxLength: 4 }),
   later: pairs,
@@ -73,6 +75,17 @@ const scenario = fc.record({
   disturbances: fc.array(episode, { maxLength: 60, size: 'max' }).map((episodes) => episodes.flat()),
   choices: fc.array(fc.constantFrom('same', 'without', 'with'), { maxLength: 4, size: 'max' }),
 });
+
+/** Several transactions are in flight only after some have succeeded, so this has many, and a quiet start. */
+const long = fc.tuple(small, fc.integer({ min: 3, max: 14 })).map(([each, quiet]) => ({
+  ...each,
+  earlier: [...'01234567'].map((name): [Key, string, string] => [`a/${name}`, 'x', '']),
+  later: [...'01234567'].map((name): [Key, string, string] => [`a/${name}`, 'y', '']),
+  to: 'b/',
+  maxTxnOps: 1 + (quiet % 2),
+  disturbances: [...Array.from({ length: quiet }, (): Disturbance => ({ kind: 'none' })), ...each.disturbances],
+}));
+const scenario = fc.oneof(small, long);
 
 /** The reference model of an action: what the user has confirmed. */
 class Confirmed {
@@ -149,6 +162,7 @@ function covers({ key, range, source }: Step, other: Key): boolean {
 
 it.each(KINDS)('%s writes only what was confirmed and reports the truth, whatever interferes', async (kind) => {
   const seenEndings = new Set<string>();
+  let mostInFlight = 0;
   await fc.assert(
     fc.asyncProperty(scenario, async ({ earlier, removed, later, to, maxTxnOps, disturbances, choices }) => {
       const memory = Object.assign(new MemoryStore(), { maxTxnOps });
@@ -185,6 +199,8 @@ it.each(KINDS)('%s writes only what was confirmed and reports the truth, whateve
       const store = new DisturbedStore(memory, disturbances);
       const written = new Set<Key>();
       const check = (report: Report): void => {
+        expect(store.inFlight).toBe(0);
+        mostInFlight = Math.max(mostInFlight, store.mostInFlight);
         for (const own of store.ownRevisions.splice(0))
           for (const key of confirmed.check(memory.at(own - 1), memory.at(own))) written.add(key);
         const { total, done, left, changed, unknown, doneSteps, leftSteps, changedSince = [] } = report;
@@ -245,7 +261,9 @@ it.each(KINDS)('%s writes only what was confirmed and reports the truth, whateve
       }
       expect(plan.steps).toEqual(planned.steps);
     }),
-    { numRuns: 300, examples: [[UNCERTAIN_REUSE as never]] },
+    { numRuns: 600, examples: [[UNCERTAIN_REUSE as never]] },
   );
   expect([...seenEndings].sort()).toEqual(['changed', 'complete', 'failed', 'stopped', 'unknown']);
+  // A restore creates keys in order.
+  expect(mostInFlight).toBe(kind === 'restore' || kind === 'delete' ? 1 : 4);
 });

@@ -146,15 +146,16 @@ describe.skipIf(launchOptions === undefined)('the console does what it has shown
   });
 
   it('tells what is unknown from what is not done, and continues', async () => {
-    await web.putAll(numbered('lost/', 137));
+    await web.putAll(numbered('lost/', 201));
     await rename('lost/', 'found/');
     await atWrite(2, (route) => route.abort());
     await web.confirm('Do it in steps');
-    await see('Written: 64 of 137. Not known, and may still be applied: 64. Not done: 9.');
+    // The third transaction was in flight with the second.
+    await see('Written: 128 of 201. Not known, and may still be applied: 64. Not done: 9.');
     await web.picture('unknown');
     await web.confirm('Continue');
-    await see('Written: 137 of 137');
-    expect([await web.count('lost/'), await web.count('found/')]).toEqual([0, 137]);
+    await see('Written: 201 of 201');
+    expect([await web.count('lost/'), await web.count('found/')]).toEqual([0, 201]);
   });
 
   it('deletes a folder with a busy key, without it and then with it', async () => {

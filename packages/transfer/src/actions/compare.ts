@@ -2,6 +2,7 @@
 import { type Entry, nameOf } from '../entries.js';
 import { TransferError } from '../messages.js';
 import type { Store, StoredKey } from '../store.js';
+import { findPresent, groupsOf } from './listing.js';
 import {
   type ActionOptions,
   batchesOf,
@@ -64,26 +65,30 @@ export async function planImport(
   const isWritten = (change: Change): boolean => (skipsExisting ? change.kind === 'new' : isStep(change));
   const changes: Change[] = [];
   let replacedBytes = 0;
-  for (const batch of batchesOf(entries, withoutRates(limits))) {
-    signal?.throwIfAborted();
-    const existing = await readKeys(
+  const reading = { maxTxnOps: limits.maxTxnOps, ...(signal && { signal }) };
+  for (const group of groupsOf(entries)) {
+    const mayExist = await findPresent(
       store,
-      batch.map(({ key }) => key),
-      { maxTxnOps: limits.maxTxnOps },
+      group.map(({ key }) => key),
+      reading,
     );
-    for (const entry of batch) {
-      const change = changeOf({ key: entry.key, value: entry.value }, existing.get(entry.key));
-      if (isWritten(change)) checkSize(entry, sizeOf(change));
-      const { before } = change;
-      replacedBytes += before?.length ?? 0;
-      changes.push(
-        before && replacedBytes > MAX_KEPT_BYTES ? { ...change, before: { length: before.length } } : change,
-      );
+    for (const batch of batchesOf(group, withoutRates(limits))) {
+      const existing = await readKeys(store, batch.map(({ key }) => key).filter(mayExist), reading);
+      for (const entry of batch) {
+        const change = changeOf({ key: entry.key, value: entry.value }, existing.get(entry.key));
+        if (isWritten(change)) checkSize(entry, sizeOf(change));
+        const { before } = change;
+        replacedBytes += before?.length ?? 0;
+        changes.push(
+          before && replacedBytes > MAX_KEPT_BYTES ? { ...change, before: { length: before.length } } : change,
+        );
+      }
+      onProgress?.('comparing', changes.length, entries.length);
     }
-    onProgress?.('comparing', changes.length, entries.length);
   }
   const equal = skipsExisting ? [] : changes.filter((change) => !isStep(change));
-  return { ...planOf(changes.filter(isWritten), limits, 'transfer.quota'), equal, changes, counts: countsOf(changes) };
+  const plan = planOf(changes.filter(isWritten), limits, 'transfer.quota');
+  return { ...plan, isUnordered: true, equal, changes, counts: countsOf(changes) };
 }
 
 export function changeOf(wanted: Omit<Step, 'expected'>, kv: StoredKey | undefined): Change {

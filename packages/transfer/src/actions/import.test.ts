@@ -71,7 +71,7 @@ it('compares many keys in one request, and keeps the values for the preview', as
     ['k1001', toUtf8('€'.repeat(2000))],
   ]);
   const { counts, changes } = await planImport(store, entriesOf(2000));
-  expect(store.requests).toBe(16);
+  expect(store.requests).toBe(2);
   expect(counts).toEqual({ new: 1998, changed: 1, equal: 1, deleted: 0 });
   expect(changes[1]).toMatchObject({ before: { value: toUtf8('€'.repeat(2000)), length: 6000 } });
 });

@@ -2,6 +2,7 @@ import type { Key } from '../bytes.js';
 import { nameOf } from '../entries.js';
 import { TransferError } from '../messages.js';
 import type { Store } from '../store.js';
+import { findPresent, groupsOf } from './listing.js';
 import { type ActionOptions, type Plan, planOf, readLimits, type Step, withoutRates } from './plan.js';
 import { foldersOf, readKeys, readSelection, type Selected, seenRevisionsOf } from './selection.js';
 import { checkLeases } from './trial.js';
@@ -44,22 +45,25 @@ export async function planMove(store: Store, move: Move, options: ActionOptions 
 
   const steps: Step[] = [];
   const equal: Step[] = [];
-  for (let at = 0; at < all.length; at += limits.maxTxnOps) {
-    const part = all.slice(at, at + limits.maxTxnOps);
-    const existing = await readKeys(
+  for (const group of groupsOf(all)) {
+    const mayExist = await findPresent(
       store,
-      part.map(({ key }) => key),
+      group.map(({ key }) => key),
       reading,
     );
-    for (const step of part) {
-      const kv = existing.get(step.key);
-      if (kv === undefined) steps.push(step);
-      // An equal copy is what a duplicate has written before it was interrupted.
-      else if (kind === 'move' || kv.value !== step.value || kv.lease !== step.lease)
-        throw new TransferError('transfer.action.exists', { key: nameOf(step.key) });
-      else equal.push(step);
+    for (let at = 0; at < group.length; at += limits.maxTxnOps) {
+      const part = group.slice(at, at + limits.maxTxnOps);
+      const existing = await readKeys(store, part.map(({ key }) => key).filter(mayExist), reading);
+      for (const step of part) {
+        const kv = existing.get(step.key);
+        if (kv === undefined) steps.push(step);
+        // An equal copy is what a duplicate has written before it was interrupted.
+        else if (kind === 'move' || kv.value !== step.value || kv.lease !== step.lease)
+          throw new TransferError('transfer.action.exists', { key: nameOf(step.key) });
+        else equal.push(step);
+      }
+      options.onProgress?.('comparing', steps.length + equal.length, all.length);
     }
-    options.onProgress?.('comparing', at + part.length, all.length);
   }
   if (steps.length === 0) throw new TransferError('transfer.action.exists', { key: nameOf(all[0]!.key) });
   const folders = foldersOf(sources);
@@ -69,5 +73,5 @@ export async function planMove(store: Store, move: Move, options: ActionOptions 
   if (plan.transactions > 1 && mustBeAtomic) throw new TransferError('transfer.action.intoItself');
   await checkLeases(store, steps, limits, options);
   const copied = new Set(equal.map(({ source }) => source!.key));
-  return { ...plan, equal, folders, stepFor: (key) => (copied.has(key) ? undefined : stepOf(key)) };
+  return { ...plan, isUnordered: true, equal, folders, stepFor: (key) => (copied.has(key) ? undefined : stepOf(key)) };
 }

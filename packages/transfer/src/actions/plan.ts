@@ -8,7 +8,7 @@ import { RateBudget } from './rate-budget.js';
 const DEFAULT_MAX_REQUEST_BYTES = 1.5 * 2 ** 20;
 /** etcd's default. Larger transactions would delay other clients, also where they are allowed. */
 const MAX_TXN_OPS = 128;
-const MAX_BATCH_BYTES = 1_000_000;
+export const MAX_BATCH_BYTES = 1_000_000;
 /** A plan that uses a write rate for no longer than this stays atomic. Clients commonly time out after 5 s. */
 const MAX_ATOMIC_SECONDS = 3;
 /** Upper bounds of what the encoding adds to a write with its condition, to its lease, and to a transaction with its user. */
@@ -54,6 +54,8 @@ export interface Limits extends StoreLimits {
 export interface Plan {
   /** In the order in which they are taken. No key is written by two of them. */
   readonly steps: readonly Step[];
+  /** Whether any other order will do, so that several transactions may be in flight. */
+  readonly isUnordered?: boolean;
   /** Of the keys in the steps. */
   readonly count: number;
   /** As many as the steps take if nothing interferes. */

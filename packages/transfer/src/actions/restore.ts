@@ -189,6 +189,7 @@ export async function planChanges(
  */
 function inOrderOfWriting(steps: readonly Change[]): readonly Change[] {
   const puts = steps.filter(({ value }) => value !== undefined).sort((a, b) => a.createRevision! - b.createRevision!);
+  if (puts.length === steps.length && steps.every(({ needs }) => needs === undefined)) return puts;
   const places = new Map(puts.map(({ key }, place) => [key, place]));
   const ranked = steps.map((step) => {
     const last = step.needs?.reduce((most, key) => Math.max(most, places.get(key)!), -1);

@@ -1,6 +1,7 @@
 import type { Key } from '../bytes.js';
 import type { Store, StoredKey } from '../store.js';
 import { findTaken } from './history.js';
+import { groupsOf, readRevisions } from './listing.js';
 import { type ActionOptions, isAsWanted, keysOf, leaseToPut, type Plan, type Step } from './plan.js';
 import { pagesOf, readKeys } from './selection.js';
 
@@ -51,11 +52,10 @@ export async function review(
   const result: Review = { done: [], valid: [], changed: [] };
   const options = { maxTxnOps, ...(signal && { signal }) };
   const isAlive = new Map<string, boolean>();
-  for (let at = 0; at < steps.length; at += maxTxnOps) {
-    const part = steps.slice(at, at + maxTxnOps);
+  let count = 0;
+  for await (const { part, revisionOf } of partsOf(store, steps, options)) {
     const single = part.filter(({ range }) => range === undefined);
-    const revisions = await readKeys(store, single.flatMap(keysOf), { ...options, keysOnly: true });
-    const doubtful = new Set(single.filter((step) => step.isAccepted || !isAsPlanned(step, revisions)));
+    const doubtful = new Set(single.filter((step) => step.isAccepted || !isAsPlanned(step, revisionOf)));
     const found = await readKeys(store, [...doubtful].flatMap(keysOf), options);
     const taken = await findTaken(store, single, found, options);
     for (const step of part) {
@@ -72,14 +72,31 @@ export async function review(
       else if (doubtful.has(step)) reviewKey(step, found, result);
       else result.valid.push(step);
     }
-    onProgress?.('checking', at + part.length, steps.length);
+    count += part.length;
+    onProgress?.('checking', count, steps.length);
   }
   return result;
 }
 
-function isAsPlanned({ key, expected, source }: Step, found: ReadonlyMap<Key, StoredKey>): boolean {
-  if ((found.get(key)?.modRevision ?? 0) !== expected) return false;
-  return source === undefined || found.get(source.key)?.modRevision === source.expected;
+/** Yields as many steps at a time as one request can read, with the modification revisions of their keys. */
+async function* partsOf(
+  store: Store,
+  steps: readonly Step[],
+  options: Parameters<typeof readRevisions>[2],
+): AsyncGenerator<{ readonly part: readonly Step[]; readonly revisionOf: (key: Key) => number }, void> {
+  for (const group of groupsOf(steps)) {
+    const single = group.filter(({ range }) => range === undefined);
+    const sources = single.flatMap(({ source }) => source?.key ?? []);
+    const revisionOf = await readRevisions(store, [single.map(({ key }) => key), sources], options);
+    for (let at = 0; at < group.length; at += options.maxTxnOps)
+      yield { part: group.slice(at, at + options.maxTxnOps), revisionOf };
+  }
+}
+
+function isAsPlanned({ key, expected, source }: Step, revisionOf: (key: Key) => number): boolean {
+  if (revisionOf(key) !== expected) return false;
+  // The step for an added key expects 0 until its source has been read.
+  return source === undefined || (source.expected > 0 && revisionOf(source.key) === source.expected);
 }
 
 function reviewKey(step: Step, found: ReadonlyMap<Key, StoredKey>, { done, valid, changed }: Review): void {
@@ -88,7 +105,7 @@ function reviewKey(step: Step, found: ReadonlyMap<Key, StoredKey>, { done, valid
   if (source === undefined) {
     if (isAsWanted(step, kv)) done.push({ step, revision: kv?.modRevision ?? 0, isFound: true });
     else if (isAccepted) valid.push({ ...step, expected: kv === undefined ? 0 : 'any' });
-    else if (isAsPlanned(step, found)) valid.push(step);
+    else if (isAsPlanned(step, () => kv?.modRevision ?? 0)) valid.push(step);
     else changed.push({ key, reason: !kv ? 'deleted' : expected === 0 ? 'added' : 'modified', canInclude: true, step });
     return;
   }

@@ -2,9 +2,10 @@
 import type { Key } from '../bytes.js';
 import { nameOf } from '../entries.js';
 import { TransferError } from '../messages.js';
-import { exceededLimitOf, isRefusal } from '../refusals.js';
+import { exceededLimitOf, isRefusal, mayBeApplied } from '../refusals.js';
 import type { Store } from '../store.js';
 import { Deletions, mustBeUntouched } from './deletions.js';
+import { type Batch, Inflights, type Outcome } from './inflights.js';
 import {
   type ActionOptions,
   batchesOf,
@@ -97,11 +98,6 @@ export function resumePlan(
 
 type Start = Pick<Report, 'plan' | 'doneSteps' | 'leftSteps' | 'changed' | 'skipsChanged'>;
 
-interface Batch {
-  readonly steps: readonly Step[];
-  readonly attempts: number;
-}
-
 class Run {
   readonly #store: Store;
   readonly #plan: Plan;
@@ -110,6 +106,7 @@ class Run {
   readonly #done: DoneStep[];
   readonly #doneByKey: Map<Key, DoneStep>;
   readonly #deletions: Deletions;
+  readonly #inflights: Inflights;
   readonly #changed: ChangedKey[];
   /** The next one is the last. A batch leaves only when it is known what has become of its steps. */
   #batches: Batch[] = [];
@@ -128,6 +125,7 @@ class Run {
     this.#done = [...doneSteps];
     this.#doneByKey = new Map(doneSteps.map((each) => [each.step.key, each]));
     this.#deletions = new Deletions(store, plan);
+    this.#inflights = new Inflights(store, plan);
     this.#changed = [...changed];
     this.#doneCount = countOf(doneSteps.map(({ step }) => step));
     this.#push(leftSteps, 0);
@@ -187,41 +185,72 @@ class Run {
     }
     if (this.#mustAsk) return;
     if (this.#doneCount === 0) await this.#try();
-    while (this.#batches.length > 0) {
-      onProgress?.('writing', this.#doneCount, this.#doneCount + this.#leftCount + this.#changed.length);
-      signal?.throwIfAborted();
-      await this.#writeNext();
-      // The user decides once about all keys that have changed.
-      if (this.#mustAsk) return this.#reviewAll();
+    try {
+      while (this.#batches.length > 0) {
+        onProgress?.('writing', this.#doneCount, this.#doneCount + this.#leftCount + this.#changed.length);
+        signal?.throwIfAborted();
+        await this.#writeNext();
+        // The user decides once about all keys that have changed.
+        if (this.#mustAsk) return await this.#reviewAll();
+      }
+    } finally {
+      await this.#settle(await this.#inflights.drain());
     }
   }
 
   async #writeNext(): Promise<void> {
     await this.#followDeletions();
-    const { steps, attempts } = this.#batches.at(-1)!;
+    const batch = this.#batches.at(-1)!;
+    const { steps, attempts } = batch;
     const isDeleted = (step: Step): boolean => mustBeUntouched(step) && this.#deletions.revisions.has(step.key);
     if (steps.some(isDeleted)) return this.#leaveOut(isDeleted, 'deleted');
-    const keys = new Set(steps.map(({ key }) => key));
+    const keys = new Set(steps.some(({ needs }) => needs) ? steps.map(({ key }) => key) : []);
     const isReady = ({ needs = [] }: Step): boolean => needs.every((key) => keys.has(key) || this.#doneByKey.has(key));
     if (!steps.every(isReady)) return this.#leaveOut((step) => !isReady(step), 'needed');
     // As late as possible, because the time of a lease runs from now.
     for (const lease of new Set(steps.flatMap(({ lease, grantsLease }) => (grantsLease ? lease! : []))))
       if (!(await this.#store.hasLease(lease))) await this.#plan.grantLease!(lease);
-    let revision: number | undefined;
-    try {
-      revision = await this.#store.write(transactionOf(steps));
-    } catch (error) {
+    const outcome = await this.#inflights.next(this.#batches);
+    if ('revision' in outcome && outcome.revision !== undefined) return this.#finish(batch, outcome.revision);
+    if (await this.#settle([[batch, outcome], ...(await this.#inflights.drain())])) return;
+    if ('error' in outcome) {
+      const { error } = outcome;
       if (isPrefixFull(error) && this.#makeRoom()) return;
       return exceededLimitOf(error) ? this.#shrink(steps, error) : this.#recover(steps, error);
-    }
-    if (revision !== undefined) {
-      this.#deletions.skip(revision);
-      this.#pop();
-      return this.#accept({ done: steps.map((step) => ({ step, revision })), valid: [], changed: [] }, 0);
     }
     const result = await review(this.#store, this.#plan, steps);
     this.#pop();
     this.#accept(result, attempts + 1);
+  }
+
+  #finish(batch: Batch, revision: number): void {
+    this.#deletions.skip(revision);
+    this.#pop(batch);
+    this.#accept({ done: batch.steps.map((step) => ({ step, revision })), valid: [], changed: [] }, 0);
+  }
+
+  /**
+   * Takes the outcomes of all transactions that were in flight. One that has had no effect keeps its place.
+   *
+   * @returns whether some have failed and may have been applied. They are recovered together
+   */
+  async #settle(outcomes: Iterable<readonly [Batch, Outcome]>): Promise<boolean> {
+    const steps: Step[] = [];
+    const errors: Error[] = [];
+    for (const [batch, outcome] of outcomes) {
+      if ('revision' in outcome) {
+        if (outcome.revision !== undefined) this.#finish(batch, outcome.revision);
+      } else if (mayBeApplied(outcome.error)) {
+        this.#pop(batch);
+        steps.push(...batch.steps);
+        errors.push(outcome.error as Error);
+      }
+    }
+    if (errors.length === 0) return false;
+    this.#batches.push({ steps, attempts: 0 });
+    this.#leftCount += countOf(steps);
+    await this.#recover(steps, errors.find(({ message }) => !isRefusal(message)) ?? errors[0]);
+    return true;
   }
 
   /** Takes steps out of the next batch. */
@@ -307,8 +336,7 @@ class Run {
     const steps = isRefusal(message) ? sent : uncertain;
     const result = await review(this.#store, this.#plan, steps).catch(() => undefined);
     this.#pop();
-    // etcd applies the request that fills its quota, and reports an error nevertheless.
-    if (result === undefined) this.#push(/space exceeded/.test(message) ? uncertain : steps, 0);
+    if (result === undefined) this.#push(mayBeApplied(error) ? uncertain : steps, 0);
     else this.#accept(result, 0);
     const isExplained = result !== undefined && result.changed.length > 0 && /lease not found/.test(message);
     if (result?.valid.length !== 0 && !isExplained) throw error;
@@ -345,8 +373,9 @@ class Run {
     this.#leftCount += countOf(steps);
   }
 
-  #pop(): void {
-    this.#leftCount -= countOf(this.#batches.pop()!.steps);
+  #pop(batch: Batch = this.#batches.at(-1)!): void {
+    this.#batches.splice(this.#batches.lastIndexOf(batch), 1);
+    this.#leftCount -= countOf(batch.steps);
   }
 
   #left(): readonly Step[] {

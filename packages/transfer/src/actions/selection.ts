@@ -12,7 +12,7 @@ export type Selected =
 /** Pages grow and shrink towards this size: values can have a few bytes or a megabyte. */
 const PAGE_BYTES = 2 * 2 ** 20;
 const FIRST_PAGE_KEYS = 16;
-const MAX_PAGE_KEYS = 2048;
+export const MAX_PAGE_KEYS = 2048;
 /** A plan holds all values that it writes. */
 const MAX_HELD_KEYS = 250_000;
 const MAX_HELD_MEBIBYTES = 256;
@@ -78,7 +78,8 @@ async function* selectedPages(
   options: Options & { readonly maxTxnOps: number },
 ): AsyncGenerator<readonly StoredKey[], void> {
   const { maxTxnOps, ...rest } = options;
-  const sorted = selection.toSorted((a, b) => (rangeOf(a).from < rangeOf(b).from ? -1 : 1));
+  const startOf = (entry: Selected): Key => ('key' in entry ? entry.key : entry.folder);
+  const sorted = selection.toSorted((a, b) => (startOf(a) < startOf(b) ? -1 : 1));
   let keys: Key[] = [];
   for (const [at, entry] of sorted.entries()) {
     if ('folder' in entry) yield* pagesOf(store, rangeOf(entry), rest);

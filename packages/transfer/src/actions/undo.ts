@@ -5,6 +5,7 @@ import { TransferError } from '../messages.js';
 import { isServerError } from '../refusals.js';
 import type { KeyRange, Store, StoredKey } from '../store.js';
 import { type Change, isStep } from './compare.js';
+import { findPresent, groupsOf, readEarlier } from './listing.js';
 import { type ActionOptions, readLimits } from './plan.js';
 import { compareStates, type LeaseChoices, planChanges, type RestoreOptions, type RestorePlan } from './restore.js';
 import type { DoneStep } from './review.js';
@@ -94,8 +95,11 @@ export async function planUndo(store: Store, undo: Undo, options: RestoreOptions
   const reading = { ...options, maxTxnOps: limits.maxTxnOps };
   try {
     const written = await readWritten(store, undo.writes, reading);
-    const selection = [...written.keys()].map((key) => ({ key }));
-    const untouchedAt = selection[0] && (await currentRevision(store, selection[0].key));
+    const keys = [...written.keys()].sort();
+    const untouchedAt = keys[0] === undefined ? undefined : await currentRevision(store, keys[0]);
+    const selection: Selected[] = [];
+    for (const group of groupsOf(keys))
+      for (const key of group.filter(await findPresent(store, group, reading))) selection.push({ key });
     const present = new Map((await readSelection(store, selection, reading)).map((kv) => [kv.key, kv]));
     const deletedAt = new Map<Key, number>();
     for (const [key, { kind, revision }] of written) if (kind === 'deleted') deletedAt.set(key, revision);
@@ -154,7 +158,7 @@ async function readWritten(
     }
     // A new key has no earlier value, so a compaction does not prevent its deletion.
     const existed = group.flatMap(({ target, kind }) => (kind === 'created' ? [] : target));
-    const kvs = await readSelection(store, existed, { ...reading, revision: revision - 1 });
+    const kvs = await readEarlier(store, existed, { ...reading, revision: revision - 1 });
     for (const before of kvs)
       written.set(before.key, { kind: changed.has(before.key) ? 'changed' : 'deleted', revision, before });
     bytes += bytesOf(kvs);
@@ -185,6 +189,7 @@ function guardMoved(
   written: ReadonlyMap<Key, Written>,
   present: ReadonlyMap<Key, StoredKey>,
 ): { readonly changes: readonly Change[]; readonly kept: readonly Key[] } {
+  if (all.every(({ kind }) => kind === 'new' || kind === 'equal')) return { changes: all, kept: [] };
   const deletedByValue = new Map<string, Key[]>();
   for (const [key, { kind, before }] of written) {
     if (kind !== 'deleted' || before === undefined) continue;

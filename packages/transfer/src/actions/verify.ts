@@ -1,9 +1,10 @@
 import type { Key } from '../bytes.js';
 import { currentRevision } from '../history/replay.js';
 import type { Store } from '../store.js';
+import { groupsOf, readRevisions } from './listing.js';
 import type { ActionOptions, Plan, Step } from './plan.js';
 import { type ChangedKey, type DoneStep, review } from './review.js';
-import { pagesOf, rangeOf, readKeys } from './selection.js';
+import { pagesOf, rangeOf } from './selection.js';
 
 /**
  * The keys that somebody else has written or deleted after the action had done so.
@@ -20,15 +21,24 @@ export async function findChangedSince(
   // In a move into its own folder, a key that is included later can get the name that another one has left.
   const taken = [...done.map(({ step }) => step), ...open.filter(({ isUncertain }) => isUncertain)];
   const targets = new Set(taken.flatMap((step) => (step.source?.isRemoved ? [step.key] : [])));
-  for (let at = 0; at < done.length; at += maxTxnOps) {
+  let count = 0;
+  for (const group of groupsOf(done)) {
     const expected = new Map<Key, number>();
-    for (const { step, revision } of done.slice(at, at + maxTxnOps)) {
-      if (step.range === undefined) expected.set(step.key, step.value === undefined ? 0 : revision);
-      if (step.source?.isRemoved && !targets.has(step.source.key)) expected.set(step.source.key, 0);
+    const [written, left]: [Key[], Key[]] = [[], []];
+    for (const { step, revision } of group) {
+      if (step.range === undefined) {
+        expected.set(step.key, step.value === undefined ? 0 : revision);
+        written.push(step.key);
+      }
+      if (step.source?.isRemoved && !targets.has(step.source.key)) {
+        expected.set(step.source.key, 0);
+        left.push(step.source.key);
+      }
     }
-    const found = await readKeys(store, [...expected.keys()], { maxTxnOps, keysOnly: true });
-    for (const [key, revision] of expected) if ((found.get(key)?.modRevision ?? 0) !== revision) keys.push(key);
-    onProgress?.('verifying', Math.min(at + maxTxnOps, done.length), done.length);
+    const revisionOf = await readRevisions(store, [written, left], { maxTxnOps });
+    for (const [key, revision] of expected) if (revisionOf(key) !== revision) keys.push(key);
+    count += group.length;
+    onProgress?.('verifying', count, done.length);
   }
   return keys;
 }

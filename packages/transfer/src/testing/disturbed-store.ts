@@ -7,10 +7,15 @@ export type Disturbance =
   | { readonly kind: 'put'; readonly key: Key; readonly value: string }
   | { readonly kind: 'delete'; readonly key: Key }
   | { readonly kind: 'revoke'; readonly lease: string }
+  /** A write stays in flight for so many ticks, so that later ones overtake it. Then it meets the next disturbance. */
+  | { readonly kind: 'slow'; readonly ticks: number }
   /** `delayed`: the request times out, and is applied with the next `arrive`. */
   | {
       readonly kind: 'none' | 'compact' | 'stop' | 'refused' | 'lost request' | 'lost response' | 'delayed' | 'arrive';
     };
+
+/** Long enough for the client to take a response and send the next transaction. */
+const WRITE_TICKS = 20;
 
 /** A cluster with other clients and faults, one for each request. It records who has written what. */
 export class DisturbedStore implements Store {
@@ -18,6 +23,9 @@ export class DisturbedStore implements Store {
   readonly ownRevisions: number[] = [];
   /** The keys that others have written or deleted. */
   readonly touched: Set<Key> = new Set();
+  /** Of writes. */
+  inFlight = 0;
+  mostInFlight = 0;
   stop: AbortController = new AbortController();
   disturbances: Disturbance[];
   readonly #store: MemoryStore;
@@ -35,6 +43,11 @@ export class DisturbedStore implements Store {
   watch: Store['watch'] = (range, first) => this.#store.watch(range, first);
 
   async write(transaction: Transaction): Promise<number | undefined> {
+    this.mostInFlight = Math.max(this.mostInFlight, ++this.inFlight);
+    const [next] = this.disturbances;
+    if (next?.kind === 'slow') this.disturbances.shift();
+    for (let tick = next?.kind === 'slow' ? next.ticks : WRITE_TICKS; tick > 0; tick--) await undefined;
+    this.inFlight--;
     const kind = this.#disturb();
     if (kind === 'refused') throw new Error('etcdserver: invalid auth token');
     if (kind === 'delayed') this.#delayed.push(transaction);
