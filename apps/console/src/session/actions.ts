@@ -13,6 +13,9 @@ import { type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import { GatewayError } from '../api/gateway.js';
 import { type ActionNote, keepNotes, type NoteStorage, takeNotes } from './action-notes.js';
 
+/** Progress is drawn so often. A frame for each transaction would take a quarter of the browser's time. */
+const PROGRESS_MS = 200;
+
 export interface Progress {
   readonly phase: Phase;
   readonly done: number;
@@ -124,13 +127,18 @@ export class Actions {
   async #run(action: Action, run: (store: Store, options: ActionOptions) => Promise<Report>): Promise<void> {
     action.stop = new AbortController();
     action.progress.value = { phase: 'checking', done: 0, total: 0 };
+    let latest = action.progress.peek();
+    const timer = setInterval(() => (action.progress.value = latest), PROGRESS_MS);
     const report = await run(this.#ports.store(), {
       signal: action.stop.signal,
       onProgress(phase, done, total) {
         if (phase === 'writing') action.count = { done, total };
-        action.progress.value = { phase, done, total };
+        const isNewPhase = phase !== latest?.phase;
+        latest = { phase, done, total };
+        if (isNewPhase) action.progress.value = latest;
       },
     });
+    clearInterval(timer);
     const { ending, error, done, total, changed, changedSince } = report;
     action.count = { done, total };
     action.report.value = report;

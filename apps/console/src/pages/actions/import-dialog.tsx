@@ -36,6 +36,8 @@ interface Source {
   /** Both as they are shown. */
   readonly stripPrefix: string;
   readonly prefix: string;
+  /** Whether the last change was a keystroke, which others may follow. */
+  readonly isTyped?: boolean;
 }
 
 type FilePlan = ComparedPlan & Omit<ImportFile, 'entries'>;
@@ -50,9 +52,10 @@ export function ImportDialog({ folder, onClose }: { readonly folder: Key; readon
   const { transferStore } = useSession();
   const [source, setSource] = useState<Source>({ stripPrefix: '', prefix: showKey(folder), profile: '' });
   const { file } = source;
-  const planning = usePlan(file && ((options) => planFile(transferStore, file, source, options)), [source], SETTLE_MS);
+  const delayMs = source.isTyped ? SETTLE_MS : 0;
+  const planning = usePlan(file && ((options) => planFile(transferStore, file, source, options)), [source], delayMs);
   const { result: plan } = planning;
-  const change = (changes: Partial<Source>): void => setSource((before) => ({ ...before, ...changes }));
+  const change = (changes: Partial<Source>): void => setSource((before) => ({ ...before, isTyped: false, ...changes }));
   const shared = showKey(plan?.commonPrefix ?? '');
   const refusal = planning.error instanceof TransferError ? planning.error : undefined;
   const settling = FILE_FORMATS.find((each) => each === refusal?.values['format']);
@@ -178,7 +181,7 @@ function SourceFields({ source, onChange }: SourceFieldsProps): JSX.Element {
           <input
             spellcheck={false}
             value={source[name]}
-            onInput={({ currentTarget }) => onChange({ [name]: currentTarget.value })}
+            onInput={({ currentTarget }) => onChange({ [name]: currentTarget.value, isTyped: true })}
             // Enter ends the typing. It does not confirm a plan that may have appeared just before.
             onKeyDown={(event) => event.key === 'Enter' && event.preventDefault()}
           />
