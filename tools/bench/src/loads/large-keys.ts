@@ -29,19 +29,28 @@ export function largeKey(index: number): Uint8Array {
 }
 
 /** Puts this many keys with random values, with several transactions in flight, each of many puts. */
-export async function fillLarge(client: Client, keys: number, valueBytes: number = VALUE_BYTES): Promise<void> {
-  let next = 0;
+export function fillLarge(client: Client, keys: number, valueBytes: number = VALUE_BYTES): Promise<void> {
+  return sendTransactions(client, largeTransactions(keys, valueBytes));
+}
+
+/** The encoded requests of {@link fillLarge}. */
+export function* largeTransactions(keys: number, valueBytes: number = VALUE_BYTES): Generator<Uint8Array, void> {
+  for (let first = 0; first < keys; first += BATCH) {
+    const count = Math.min(BATCH, keys - first);
+    const values = randomFillSync(Buffer.allocUnsafe(count * valueBytes));
+    const success = Array.from({ length: count }, (_, i) => {
+      const value = values.subarray(i * valueBytes, (i + 1) * valueBytes);
+      return { request: { $case: 'requestPut' as const, value: { ...PUT, key: largeKey(first + i), value } } };
+    });
+    yield rpc.TxnRequest.encode({ compare: [], success, failure: [] }).finish();
+  }
+}
+
+/** Sends encoded transactions, several at a time. */
+export async function sendTransactions(client: Client, requests: IterableIterator<Uint8Array>): Promise<void> {
   const lane = async (): Promise<void> => {
-    while (next < keys) {
-      const first = next;
-      next = Math.min(keys, first + BATCH);
-      const values = randomFillSync(Buffer.allocUnsafe((next - first) * valueBytes));
-      const success = Array.from({ length: next - first }, (_, i) => {
-        const value = values.subarray(i * valueBytes, (i + 1) * valueBytes);
-        return { request: { $case: 'requestPut' as const, value: { ...PUT, key: largeKey(first + i), value } } };
-      });
+    for (const request of requests) {
       // The response is not decoded: the client would need more time than the server.
-      const request = rpc.TxnRequest.encode({ compare: [], success, failure: [] }).finish();
       const { code, details, body } = await client.raw.unary('/etcdserverpb.KV/Txn', request, PATIENCE);
       if (body === undefined) throw new Error(`a transaction was answered with status ${code}: ${details}`);
     }

@@ -1,7 +1,7 @@
 import { equal } from 'node:assert/strict';
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fillLarge, LARGE_PREFIX } from '../../loads/large-keys.js';
+import { LARGE_PREFIX, largeTransactions, sendTransactions } from '../../loads/large-keys.js';
 import { timeProgram } from '../../programs.js';
 import { BareCalls } from '../bare-calls.js';
 import { type Pair, type Part, partOfPairs, timed } from '../part.js';
@@ -40,11 +40,12 @@ export const additions: Part = partOfPairs({
       equal(await tool.countKeys(), size);
       return ms;
     };
+    const writes = [...largeTransactions(size)];
     const writer = (name: string, args: (deletedAt: number) => readonly string[]): Pair => ({
       name,
       versus: 'bare writes',
       ours: () => bringBack((at) => tool.run([...name.split(' '), ...args(at)])),
-      theirs: () => bringBack(() => afterStart(() => fillLarge(tool.server.client, size))),
+      theirs: () => bringBack(() => afterStart(() => sendTransactions(tool.server.client, writes.values()))),
     });
     const each = { printsEach: `${LARGE_PREFIX}0` };
     return [

@@ -1,9 +1,9 @@
 import { equal } from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { findChromium } from '@kontiki-tools/harness';
-import { chromium } from 'playwright-core';
+import { chromium, type Page } from 'playwright-core';
 import { answered } from '../../key-space.js';
-import { fillLarge, LARGE_PREFIX, largeKey } from '../../loads/large-keys.js';
+import { fillLarge, LARGE_PREFIX, largeKey, largeTransactions, sendTransactions } from '../../loads/large-keys.js';
 import { call, JSON_RANGE } from '../json-gateway.js';
 import { occurrences, type Pair, type Part, partOfPairs, timed } from '../part.js';
 
@@ -28,6 +28,12 @@ function tryClick(pattern: string): boolean {
   return button !== undefined;
 }
 
+/** Playwright has the browser send it every request with its body, which slows a bulk write by more than half. */
+async function stopRecordingRequests(page: Page): Promise<void> {
+  // biome-ignore lint/suspicious/noExplicitAny: Playwright has no option for this.
+  await (page as any)._connection.toImpl(page).delegate._mainFrameSession._client.send('Network.disable');
+}
+
 /** A list is timed from the load of the page, and an action from its first click. */
 export const webConsole: Part = partOfPairs({
   name: 'console',
@@ -41,6 +47,7 @@ export const webConsole: Part = partOfPairs({
     const browser = await chromium.launch(findChromium());
     defer(() => browser.close());
     const page = await browser.newPage({ locale: 'en', viewport: { width: 1280, height: 800 } });
+    await stopRecordingRequests(page);
     page.setDefaultTimeout(60_000);
     page.on('dialog', (dialog) => void dialog.accept());
 
@@ -91,7 +98,8 @@ export const webConsole: Part = partOfPairs({
     };
     const range = (options?: object): Promise<unknown> => call(url, 'kv/range', { ...JSON_RANGE, ...options });
     const remove = (): Promise<unknown> => call(url, 'kv/deleterange', JSON_RANGE);
-    const write = (): Promise<unknown> => fillLarge(client, size);
+    const writes = [...largeTransactions(size)];
+    const write = (): Promise<unknown> => sendTransactions(client, writes.values());
     const action = (name: keyof typeof actions, versus: string, bare: () => Promise<unknown>): Pair => {
       const keys = name === 'import' ? 0 : size;
       return {
