@@ -2,7 +2,7 @@ import { ok } from 'node:assert/strict';
 import { type Client, createClient } from '@kontiki/client';
 import { rpc } from '@kontiki/proto';
 import { VALUE_BYTES } from '../key-space.js';
-import { largeRange } from '../loads/large-keys.js';
+import { largeRange, sendTransactions } from '../loads/large-keys.js';
 import type { BenchServer } from '../server.js';
 import type { Stage } from './part.js';
 
@@ -32,6 +32,11 @@ export class BareCalls {
     const request = rpc.RangeRequest.fromPartial({ ...largeRange(), keysOnly });
     const { length } = await this.#call('Range', rpc.RangeRequest.encode(request).finish());
     ok(length > keys * (keysOnly ? request.key.length : VALUE_BYTES), 'the range lacks keys');
+  }
+
+  /** Sends the requests of `largeTransactions`. The harness's client would take a third longer. */
+  write(transactions: readonly Uint8Array[]): Promise<void> {
+    return sendTransactions(transactions.values(), (request) => this.#call('Txn', request));
   }
 
   #call(method: string, request: Uint8Array): Promise<Uint8Array> {

@@ -30,7 +30,11 @@ export function largeKey(index: number): Uint8Array {
 
 /** Puts this many keys with random values, with several transactions in flight, each of many puts. */
 export function fillLarge(client: Client, keys: number, valueBytes: number = VALUE_BYTES): Promise<void> {
-  return sendTransactions(client, largeTransactions(keys, valueBytes));
+  return sendTransactions(largeTransactions(keys, valueBytes), async (request) => {
+    // The response is not decoded: the client would need more time than the server.
+    const { code, details, body } = await client.raw.unary('/etcdserverpb.KV/Txn', request, PATIENCE);
+    if (body === undefined) throw new Error(`a transaction was answered with status ${code}: ${details}`);
+  });
 }
 
 /** The encoded requests of {@link fillLarge}. */
@@ -47,13 +51,12 @@ export function* largeTransactions(keys: number, valueBytes: number = VALUE_BYTE
 }
 
 /** Sends encoded transactions, several at a time. */
-export async function sendTransactions(client: Client, requests: IterableIterator<Uint8Array>): Promise<void> {
+export async function sendTransactions(
+  requests: IterableIterator<Uint8Array>,
+  send: (request: Uint8Array) => Promise<unknown>,
+): Promise<void> {
   const lane = async (): Promise<void> => {
-    for (const request of requests) {
-      // The response is not decoded: the client would need more time than the server.
-      const { code, details, body } = await client.raw.unary('/etcdserverpb.KV/Txn', request, PATIENCE);
-      if (body === undefined) throw new Error(`a transaction was answered with status ${code}: ${details}`);
-    }
+    for (const request of requests) await send(request);
   };
   await Promise.all(Array.from({ length: TRANSACTIONS_AT_ONCE }, lane));
 }

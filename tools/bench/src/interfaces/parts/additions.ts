@@ -1,7 +1,7 @@
 import { equal } from 'node:assert/strict';
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { LARGE_PREFIX, largeTransactions, sendTransactions } from '../../loads/large-keys.js';
+import { LARGE_PREFIX, largeTransactions } from '../../loads/large-keys.js';
 import { timeProgram } from '../../programs.js';
 import { BareCalls } from '../bare-calls.js';
 import { type Pair, type Part, partOfPairs, timed } from '../part.js';
@@ -45,7 +45,7 @@ export const additions: Part = partOfPairs({
       name,
       versus: 'bare writes',
       ours: () => bringBack((at) => tool.run([...name.split(' '), ...args(at)])),
-      theirs: () => bringBack(() => afterStart(() => sendTransactions(tool.server.client, writes.values()))),
+      theirs: () => bringBack(() => afterStart(() => bare.write(writes))),
     });
     const each = { printsEach: `${LARGE_PREFIX}0` };
     return [

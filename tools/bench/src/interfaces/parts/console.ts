@@ -3,7 +3,8 @@ import { readFileSync } from 'node:fs';
 import { findChromium } from '@kontiki-tools/harness';
 import { chromium, type Page } from 'playwright-core';
 import { answered } from '../../key-space.js';
-import { fillLarge, LARGE_PREFIX, largeKey, largeTransactions, sendTransactions } from '../../loads/large-keys.js';
+import { fillLarge, LARGE_PREFIX, largeKey, largeTransactions } from '../../loads/large-keys.js';
+import { BareCalls } from '../bare-calls.js';
 import { call, JSON_RANGE } from '../json-gateway.js';
 import { occurrences, type Pair, type Part, partOfPairs, timed } from '../part.js';
 
@@ -42,8 +43,11 @@ export const webConsole: Part = partOfPairs({
   sizes: [100, 20_000],
   runs: [3, 3],
   lacks: () => (findChromium() === undefined ? 'Chromium' : undefined),
-  async pairs({ size, start, defer }) {
-    const { client, url } = await start('kontiki');
+  async pairs(stage) {
+    const { size, start, defer } = stage;
+    const server = await start('kontiki');
+    const { client, url } = server;
+    const calls = new BareCalls(server, stage);
     const browser = await chromium.launch(findChromium());
     defer(() => browser.close());
     const page = await browser.newPage({ locale: 'en', viewport: { width: 1280, height: 800 } });
@@ -99,7 +103,7 @@ export const webConsole: Part = partOfPairs({
     const range = (options?: object): Promise<unknown> => call(url, 'kv/range', { ...JSON_RANGE, ...options });
     const remove = (): Promise<unknown> => call(url, 'kv/deleterange', JSON_RANGE);
     const writes = [...largeTransactions(size)];
-    const write = (): Promise<unknown> => sendTransactions(client, writes.values());
+    const write = (): Promise<unknown> => calls.write(writes);
     const action = (name: keyof typeof actions, versus: string, bare: () => Promise<unknown>): Pair => {
       const keys = name === 'import' ? 0 : size;
       return {
