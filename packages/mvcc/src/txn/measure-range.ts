@@ -1,13 +1,11 @@
 import { packEntries } from '../encoded-leaf-cache.js';
 import { ordinalAt } from '../index/key-index.js';
-import type { KeyRange } from '../types.js';
+import { countRange } from './count-range.js';
 import type { Selection } from './plan.js';
 import { fieldLengthOf, RangeCursor, type RangeItem } from './range-cursor.js';
 import type { Steps } from './steps.js';
 import type { VersionReader } from './version-reader.js';
 
-/** Keys that one step counts one by one. */
-const COUNT_STRIDE = 4096;
 /** Entries that are packed together. */
 const PACKED_ENTRIES = 1024;
 /** Gets of one response whose values are fetched together. */
@@ -48,14 +46,8 @@ export function* measureRange(
   options: MeasureOptions,
 ): Steps<MeasuredRange> {
   const { packs, held, maxHeldBytes, fillsCaches = true, ranges = 1, gets = [] } = options;
-  const { plan, revision, endOrdinal } = selection;
-  let count = 0;
-  for (let rest: KeyRange | null = selection.range; rest !== null; ) {
-    const step = source.index.countStep(rest, revision, COUNT_STRIDE, endOrdinal);
-    count += step.count;
-    rest = step.rest;
-    if (rest !== null) yield;
-  }
+  const { plan } = selection;
+  const count = yield* countRange(source.index, selection);
   if (plan.countOnly || count === 0) return { count, more: false, byteLength: 0, kvs: [] };
   const expectedEntries = fillsCaches ? ranges * Math.min(count, plan.limit) : undefined;
   const cursor = new RangeCursor(source, selection, packs, expectedEntries, fillsCaches);
