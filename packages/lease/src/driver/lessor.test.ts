@@ -284,6 +284,23 @@ describe('a renewal', () => {
     expect(await Promise.all([second, third])).toEqual([10, 10]);
   });
 
+  it('does not wait for a slow confirmation that began before it', async () => {
+    const proofs: Deferred<void>[] = [];
+    const on = new Fixture({ confirmPrimary: () => proofs[proofs.push(new Deferred<void>()) - 1]!.promise });
+    on.lessor.promote(0);
+    for (const id of [1n, 2n, 3n]) on.grant(id, 10);
+    const [first, second] = [1n, 2n].map((id) => on.lessor.renew(id));
+    await on.clock.advance(100);
+    const third = on.lessor.renew(3n);
+    expect(proofs).toHaveLength(2);
+    proofs[1]!.resolve();
+    expect([await on.fate(first!), await on.fate(second!), await on.fate(third)]).toEqual(['waits', 10, 'waits']);
+    proofs[0]!.resolve();
+    expect([await on.fate(first!), await on.fate(third)]).toEqual([10, 'waits']);
+    proofs[2]!.resolve();
+    expect(await third).toBe(10);
+  });
+
   it('finds its lease alive if it is read before the timers of a process that was suspended', async () => {
     const on = new Fixture();
     on.lessor.promote(0);

@@ -17,6 +17,8 @@ import { LESSOR_OPTIONS, type LessorOptions } from './lessor-options.js';
 
 /** Maximum number of leases in one call of `onCheckpoint` or `onCountdown`. */
 const CHECKPOINT_BATCH = 1000;
+/** Renewals wait no longer for an earlier confirmation. On a slow disk each takes seconds, and two can outlast a lease. */
+const MAX_PROOF_WAIT_MS = 50;
 
 /**
  * Drives a lease table by a clock: on the primary it revokes expired leases and records checkpoints. It never changes the
@@ -57,7 +59,7 @@ export class Lessor implements AsyncClosable {
   #lastStep: 'recorded' | 'running' | 'failed' = 'recorded';
   #checkedMs = 0;
   #confirming = false;
-  /** The running call of `confirmPrimary` for renewals, and the next one, which has not started. */
+  /** The latest running call of `confirmPrimary` for renewals, and the next one, which has not started. */
   #currentProof: Promise<void> | undefined;
   #nextProof: Promise<void> | undefined;
   /** Expired leases whose revoke has not started. */
@@ -228,8 +230,19 @@ export class Lessor implements AsyncClosable {
       this.#nextProof = undefined;
       return this.#beginProof(this.#confirmPrimary!);
     };
-    this.#nextProof ??= this.#currentProof.then(begin, begin);
+    this.#nextProof ??= this.#waitBriefly(this.#currentProof).then(begin);
     return this.#nextProof;
+  }
+
+  #waitBriefly(proof: Promise<void>): Promise<void> {
+    return new Promise((resolve) => {
+      const timer = this.#clock.after(MAX_PROOF_WAIT_MS, resolve);
+      const end = (): void => {
+        timer.cancel();
+        resolve();
+      };
+      proof.then(end, end);
+    });
   }
 
   #beginProof(confirm: () => Promise<void>): Promise<void> {
