@@ -213,7 +213,7 @@ describe('a compressed snapshot', () => {
   async function compressed(): Promise<World> {
     const world = inBucket();
     world.compresses = true;
-    world.cluster.put('a', 'x'.repeat(600_000));
+    for (const key of ['a', 'b']) world.cluster.put(key, 'x'.repeat(600_000));
     await world.once();
     return world;
   }
