@@ -1,6 +1,7 @@
 import type { Load } from './load.js';
 import { stalls } from './loads/background-work.js';
 import { conditionalUpdate } from './loads/conditional-update.js';
+import { diskTrouble } from './loads/disk-trouble.js';
 import { emptyMember } from './loads/empty-member.js';
 import { everyday } from './loads/everyday.js';
 import { failOver } from './loads/fail-over.js';
@@ -28,6 +29,7 @@ export const loads: readonly Load[] = [
   ...[false, true].flatMap((hasTls) => KUBERNETES_CLUSTERS.map((cluster) => kubernetesTraffic(cluster, hasTls))),
   failOver,
   restarts,
+  diskTrouble,
   ...[2, 10, 40].map((roundTripMs) => acrossZones(roundTripMs, 3)),
   acrossZones(10, 5),
   ...KUBERNETES_CLUSTERS.filter(({ members }) => members === 3).map(trafficAcrossZones),

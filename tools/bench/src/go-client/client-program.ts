@@ -2,6 +2,7 @@ import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { repositoryRoot } from '@kontiki-tools/harness';
@@ -70,14 +71,27 @@ export class ClientProgram {
   }
 
   /** Sends steady puts and gets while `event` runs. */
-  async trafficDuring(
-    urls: readonly string[],
-    event: () => Promise<void>,
-  ): Promise<{ failed: number; longestMs: number }> {
-    const child = spawn(this.#path, ['traffic', ...urls], { stdio: ['pipe', 'pipe', 'inherit'] });
-    const output = text(child.stdout);
+  trafficDuring(urls: readonly string[], event: () => Promise<void>): Promise<{ failed: number; longestMs: number }> {
+    return this.#during(['traffic', ...urls], event);
+  }
+
+  /** Holds locks while `event` runs. @returns how many were lost */
+  lostLocksDuring(urls: readonly string[], event: () => Promise<void>): Promise<number> {
+    return this.#during(['holders', ...urls], event);
+  }
+
+  async #during<Result>(args: readonly string[], event: () => Promise<void>): Promise<Result> {
+    const child = spawn(this.#path, args, { stdio: ['pipe', 'pipe', 'inherit'] });
+    const lines = createInterface(child.stdout)[Symbol.asyncIterator]();
+    const nextLine = async (): Promise<string> => {
+      const { done, value } = await lines.next();
+      if (done) throw new Error(`the Go client's ${args[0]} ended without a result`);
+      return value;
+    };
+    // The first line says that it is ready.
+    await nextLine();
     await event().finally(() => child.stdin.end());
-    return JSON.parse(await output);
+    return JSON.parse(await nextLine());
   }
 
   /** @param server must be empty */

@@ -1,6 +1,6 @@
 // Runs the workloads of the sweep on an empty cluster. Reads its settings as JSON from standard input, and prints one
 // line of JSON for each workload. With the argument "traffic" and client URLs, it counts the failures of steady puts and
-// gets instead.
+// gets instead, and with "holders" the locks that are lost.
 package main
 
 import (
@@ -44,8 +44,9 @@ type result struct {
 
 func main() {
 	log.SetFlags(0)
-	if len(os.Args) > 2 && os.Args[1] == "traffic" {
-		if err := runTraffic(os.Args[2:]); err != nil {
+	if len(os.Args) > 2 {
+		modes := map[string]func([]string) error{"traffic": runTraffic, "holders": runHolders}
+		if err := modes[os.Args[1]](os.Args[2:]); err != nil {
 			log.Fatal(err)
 		}
 		return

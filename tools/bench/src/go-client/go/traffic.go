@@ -32,6 +32,7 @@ func runTraffic(endpoints []string) error {
 		return err
 	}
 	defer client.Close()
+	fmt.Println("ready")
 	var stopped atomic.Bool
 	go func() {
 		_, _ = io.Copy(io.Discard, os.Stdin)
