@@ -55,5 +55,5 @@ elif unpack_debian; then
   echo "there is no Go that builds etcd 3.7: what needs that version will say it was skipped"
 else
   rm -rf "$target/usr"
-  echo "could not bring an etcd (needs Go 1.26, or Debian): the tests that need one will say they were skipped"
+  echo "could not bring an etcd (needs Go 1.27, or Debian): the tests that need one will say they were skipped"
 fi

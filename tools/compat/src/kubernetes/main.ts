@@ -142,7 +142,7 @@ async function runScenario(name: Scenario): Promise<boolean> {
 async function runPackage(name: PackageName): Promise<boolean> {
   const missing = missingGo();
   if (missing !== undefined) {
-    console.error(`kubernetes: ${missing}; its modules need Go 1.26`);
+    console.error(`kubernetes: ${missing}; its modules need Go 1.27`);
     process.exit(1);
   }
   const tally = await runGoTests({

@@ -45,7 +45,7 @@ struct reply {
   int64_t due_ns;
   uint64_t unique;
   int error;
-  /* Of a read; NULL for a write. */
+  /* Of a read; nullptr for a write. */
   const char *data;
   uint32_t bytes;
 };
@@ -77,15 +77,15 @@ static int64_t schedule(uint32_t bytes) {
   return later(busy_until_ns, now) + latency_ns;
 }
 
-/* `source` is NULL for a read. */
+/* `source` is nullptr for a read. */
 static void transfer(uint64_t unique, uint64_t handle, uint64_t offset, uint32_t bytes, const char *source) {
   static uint64_t torn_generation;
-  if (offset + bytes > size_bytes) return send_reply(unique, EINVAL, NULL, 0);
+  if (offset + bytes > size_bytes) return send_reply(unique, EINVAL, nullptr, 0);
   struct reply *reply = &replies[replies_queued++ % MAX_IN_FLIGHT];
-  *reply = (struct reply){.unique = unique, .data = source ? NULL : contents + offset, .bytes = bytes};
+  *reply = (struct reply){.unique = unique, .data = source ? nullptr : contents + offset, .bytes = bytes};
   if (handle == generation) {
     reply->due_ns = schedule(bytes);
-    if (source == NULL) return;
+    if (source == nullptr) return;
     memcpy(contents + offset, source, bytes);
     written_bytes += bytes;
     writes++;
@@ -93,7 +93,7 @@ static void transfer(uint64_t unique, uint64_t handle, uint64_t offset, uint32_t
   }
   reply->due_ns = cut_ns + HANG_NS;
   reply->error = EIO;
-  if (source == NULL || torn_generation == generation || now_ns() > reply->due_ns) return;
+  if (source == nullptr || torn_generation == generation || now_ns() > reply->due_ns) return;
   torn_generation = generation;
   memcpy(contents + offset, source, now_ns() % (bytes / SECTOR_BYTES + 1) * SECTOR_BYTES);
 }
@@ -121,7 +121,7 @@ static void handle_request(const struct fuse_in_header *header) {
   }
   case FUSE_READ: {
     const struct fuse_read_in *in = body;
-    return transfer(unique, in->fh, in->offset, in->size, NULL);
+    return transfer(unique, in->fh, in->offset, in->size, nullptr);
   }
   case FUSE_WRITE: {
     const struct fuse_write_in *in = body;
@@ -133,17 +133,17 @@ static void handle_request(const struct fuse_in_header *header) {
     return;
   default:
     /* Also FSYNC, which the kernel then completes by itself: there is no cache to flush. */
-    return send_reply(unique, ENOSYS, NULL, 0);
+    return send_reply(unique, ENOSYS, nullptr, 0);
   }
 }
 
 static void *serve(void *unused) {
   static _Alignas(8) char request[MAX_REQUEST_BYTES + BLOCK_BYTES];
   for (;;) {
-    const struct reply *next = replies_sent < replies_queued ? &replies[replies_sent % MAX_IN_FLIGHT] : NULL;
-    if (next != NULL && next->due_ns <= now_ns()) {
+    const struct reply *next = replies_sent < replies_queued ? &replies[replies_sent % MAX_IN_FLIGHT] : nullptr;
+    if (next != nullptr && next->due_ns <= now_ns()) {
       struct fuse_write_out written = {.size = next->bytes};
-      if (next->data != NULL) send_reply(next->unique, next->error, next->data, next->bytes);
+      if (next->data != nullptr) send_reply(next->unique, next->error, next->data, next->bytes);
       else send_reply(next->unique, next->error, &written, sizeof written);
       replies_sent++;
     } else if (await_input(replies_queued - replies_sent < MAX_IN_FLIGHT ? fuse : -1, next ? next->due_ns : NEVER)) {
@@ -159,9 +159,9 @@ static void *serve(void *unused) {
  * a namespace of its own, without any volume. There the served file covers that of this program.
  */
 static void mount_file(const char *file, const char *volumes) {
-  if (unshare(CLONE_NEWNS) != 0 || mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL) != 0) err(1, "unshare");
+  if (unshare(CLONE_NEWNS) != 0 || mount(nullptr, "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0) err(1, "unshare");
   FILE *mounts = setmntent("/proc/self/mounts", "r");
-  for (struct mntent *each; mounts != NULL && (each = getmntent(mounts)) != NULL;) {
+  for (struct mntent *each; mounts != nullptr && (each = getmntent(mounts)) != nullptr;) {
     int is_below = strncmp(each->mnt_dir, volumes, strlen(volumes)) == 0;
     if (is_below && strncmp(each->mnt_fsname, "/dev/loop", 9) == 0) umount2(each->mnt_dir, MNT_DETACH);
   }
@@ -197,16 +197,16 @@ static int attach(const char *file) {
 
 int main(int count, char **arguments) {
   if (count != 3) errx(2, "arguments: SIZE_BYTES FOLDER");
-  size_bytes = strtoull(arguments[1], NULL, 10);
-  contents = mmap(NULL, size_bytes, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
+  size_bytes = strtoull(arguments[1], nullptr, 10);
+  contents = mmap(nullptr, size_bytes, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
   if (contents == MAP_FAILED) err(1, "no memory for the device");
   mount_file(arguments[0], arguments[2]);
   prctl(PR_SET_TIMERSLACK, 1);
   pthread_t server;
-  if (pthread_create(&server, NULL, serve, NULL) != 0) errx(1, "cannot start a thread");
+  if (pthread_create(&server, nullptr, serve, nullptr) != 0) errx(1, "cannot start a thread");
   char line[128];
   for (int loop = -1;; fflush(stdout)) {
-    int has_line = fgets(line, sizeof line, stdin) != NULL;
+    bool has_line = fgets(line, sizeof line, stdin) != nullptr;
     /* The caller has opened it by now. To close it last at an exit would wait for this process, too. */
     if (loop >= 0) close(loop);
     loop = -1;

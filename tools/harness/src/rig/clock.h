@@ -3,8 +3,8 @@
 #include <stdint.h>
 #include <time.h>
 
-#define SECOND_NS 1000000000LL
-#define NEVER INT64_MAX
+constexpr int64_t SECOND_NS = 1'000'000'000;
+constexpr int64_t NEVER = INT64_MAX;
 
 static inline int64_t later(int64_t a, int64_t b) { return a > b ? a : b; }
 
@@ -15,9 +15,9 @@ static inline int64_t now_ns(void) {
 }
 
 /* Returns whether the descriptor can be read before the deadline. With -1 it only waits. */
-static inline int await_input(int descriptor, int64_t deadline_ns) {
+static inline bool await_input(int descriptor, int64_t deadline_ns) {
   int64_t rest = later(deadline_ns - now_ns(), 0);
   struct timespec timeout = {rest / SECOND_NS, rest % SECOND_NS};
   struct pollfd wanted = {.fd = descriptor, .events = POLLIN};
-  return ppoll(&wanted, 1, deadline_ns == NEVER ? NULL : &timeout, NULL) > 0;
+  return ppoll(&wanted, 1, deadline_ns == NEVER ? nullptr : &timeout, nullptr) > 0;
 }

@@ -34,8 +34,8 @@ static void *carry(void *from_and_to) {
   struct chunk *chunks = malloc(MAX_CHUNKS * sizeof *chunks);
   setsockopt(to, IPPROTO_TCP, TCP_NODELAY, &(int){1}, sizeof(int));
   for (uint64_t sent = 0, received = 0;;) {
-    struct chunk *next = sent < received ? &chunks[sent % MAX_CHUNKS] : NULL;
-    if (next != NULL && next->due_ns <= now_ns()) {
+    struct chunk *next = sent < received ? &chunks[sent % MAX_CHUNKS] : nullptr;
+    if (next != nullptr && next->due_ns <= now_ns()) {
       if (next->length <= 0 || write(to, next->bytes, next->length) != next->length) break;
       sent++;
     } else if (await_input(has_ended || received - sent == MAX_CHUNKS ? -1 : from, next ? next->due_ns : NEVER)) {
@@ -47,20 +47,20 @@ static void *carry(void *from_and_to) {
   }
   shutdown(to, SHUT_RDWR);
   free(chunks);
-  return NULL;
+  return nullptr;
 }
 
 static void *forward(void *accepted) {
   int near = (intptr_t)accepted, far = socket(AF_INET, SOCK_STREAM, 0);
   int there[] = {near, far}, back[] = {far, near};
   pthread_t other;
-  if (connect(far, (struct sockaddr *)&target, sizeof target) == 0 && pthread_create(&other, NULL, carry, back) == 0) {
+  if (connect(far, (struct sockaddr *)&target, sizeof target) == 0 && pthread_create(&other, nullptr, carry, back) == 0) {
     carry(there);
-    pthread_join(other, NULL);
+    pthread_join(other, nullptr);
   }
   close(near);
   close(far);
-  return NULL;
+  return nullptr;
 }
 
 static struct sockaddr_in loopback(const char *port) {
@@ -81,8 +81,8 @@ int main(int count, char **arguments) {
   fflush(stdout);
   struct pollfd wanted[] = {{.fd = STDIN_FILENO, .events = POLLIN}, {.fd = listener, .events = POLLIN}};
   while (poll(wanted, 2, -1) > 0 && wanted[0].revents == 0) {
-    intptr_t accepted = accept(listener, NULL, NULL);
+    intptr_t accepted = accept(listener, nullptr, nullptr);
     pthread_t thread;
-    if (accepted >= 0 && pthread_create(&thread, NULL, forward, (void *)accepted) == 0) pthread_detach(thread);
+    if (accepted >= 0 && pthread_create(&thread, nullptr, forward, (void *)accepted) == 0) pthread_detach(thread);
   }
 }

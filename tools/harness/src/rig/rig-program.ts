@@ -17,7 +17,7 @@ export function compile(name: RigProgramName): string {
   if (existsSync(program)) return program;
   mkdirSync(dirname(program), { recursive: true });
   const unfinished = `${program}.${process.pid}`;
-  const { status, stderr, error } = spawnSync('cc', ['-O2', '-pthread', source, '-o', unfinished], {
+  const { status, stderr, error } = spawnSync('cc', ['-std=c23', '-O2', '-pthread', source, '-o', unfinished], {
     encoding: 'utf8',
   });
   if (status !== 0) throw new Error(`a C compiler with the headers of Linux: ${error?.message ?? stderr}`);
