@@ -2,7 +2,7 @@
 #
 #   docker build --tag kontiki .
 #   docker build --tag kontiki/etcd --target etcd .
-ARG NODE_VERSION=24
+ARG NODE_VERSION=26
 
 FROM node:${NODE_VERSION}-slim AS build
 WORKDIR /src

@@ -7,20 +7,19 @@ packages:
 
 # Every version that more than one package uses, pinned once.
 catalog:
-  "@aws-sdk/client-s3": 3.1194.0
-  "@biomejs/biome": 2.6.8
-  "@bufbuild/buf": 1.75.0
+  "@aws-sdk/client-s3": 3.1203.0
+  "@biomejs/biome": 2.6.13
+  "@bufbuild/buf": 1.76.0
   "@bufbuild/protobuf": 2.17.0
-  "@changesets/cli": 2.31.1
+  "@changesets/cli": 3.2.0
   "@grpc/grpc-js": 1.14.7
   # This and asn1js are peers of the dependencies of @peculiar/x509. With an exact version, their next release would conflict.
-  "@peculiar/asn1-schema": ^3.1.0
-  "@peculiar/x509": 3.1.0
+  "@peculiar/asn1-schema": ^3.3.1
+  "@peculiar/x509": 3.2.0
   # The range that @aws-sdk/client-s3 declares. With an exact version, npm installs a newer copy for each part of the SDK.
-  "@smithy/core": ^3.43.2
+  "@smithy/core": ^3.44.0
   "@types/cli-progress": 3.11.6
-  "@types/cross-spawn": 6.0.6
-  "@types/node": 20.19.43
+  "@types/node": 26.6.13
   "@types/papaparse": 5.5.3
   "@types/ws": 8.18.2
   abstract-level: 3.1.1
@@ -30,16 +29,16 @@ catalog:
   bcryptjs: 3.0.3
   cli-progress: 3.12.0
   cli-table3: 0.6.5
-  commander: 14.0.3
-  cross-spawn: 7.1.2
+  commander: 15.1.0
+  cross-spawn: 8.0.0
   diff: 10.0.1
   dot-properties: 1.1.2
-  esbuild: 0.27.7
+  esbuild: 0.28.2
   etcd3: 1.1.2
-  fast-check: 4.10.2
+  fast-check: 5.0.1
   http-proxy-agent: 9.1.1
-  https-proxy-agent: 9.1.1
-  jose: 6.3.1
+  https-proxy-agent: 9.1.2
+  jose: 6.3.3
   level: 10.0.0
   memory-level: 3.1.0
   papaparse: 5.7.2
@@ -48,13 +47,13 @@ catalog:
   protobufjs: 8.8.1
   reflect-metadata: 0.2.2
   smol-toml: 1.9.1
-  ts-proto: 2.18.0
-  tsup: 8.5.1
-  tsx: 4.20.6
-  turbo: 2.11.11
+  ts-proto: 2.23.11
+  tsup: 9.0.0
+  tsx: 4.23.18
+  turbo: 2.11.20
   typescript: 6.0.3
-  vitest: 4.1.12
-  ws: 8.23.3
+  vitest: 5.1.2
+  ws: 8.23.4
   yaml: 2.9.1
 
 # What every package may use without declaring it: the tools of tools/build/package.json, the harness and the
@@ -81,14 +80,20 @@ publicHoistPattern:
 # The tests of one package use the whole machine, and end-to-end tests must not run beside those of another.
 workspaceConcurrency: 1
 
+# tools/setup/setup.mjs decides when to install, and which packages. pnpm would install all before it runs a script.
+verifyDepsBeforeRun: false
+
+# Otherwise each installation asks to approve the instructions for coding agents that a dependency contains.
+skills:
+  dirs: []
+
 pnpmfile: tools/build/pnpmfile.cjs
 
 # Prebuilt binaries arrive as ordinary npm packages; no install script of a dependency needs to run.
-onlyBuiltDependencies: []
-ignoredBuiltDependencies:
-  - bun
-  - deno
-  - esbuild
-  - classic-level
-  - "@bufbuild/buf"
-  - protobufjs
+allowBuilds:
+  "@bufbuild/buf": false
+  bun: false
+  classic-level: false
+  deno: false
+  esbuild: false
+  protobufjs: false

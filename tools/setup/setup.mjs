@@ -36,13 +36,14 @@ const STAGES = {
   all: { install: 'all', build: [] },
 };
 
+/** The variables of npm that also apply to the installation of the dependencies. */
+const SHARED_SETTINGS =
+  /^npm_config_(.*registry|.*proxy|cafile|strict_ssl|cache|userconfig|.*offline|store_dir|update_notifier)$/i;
+
 const PARENT_CHECK_MS = 200;
 const STOP_SIGNALS = ['SIGINT', 'SIGTERM'];
 
-const [major, minor] = process.versions.node.split('.').map(Number);
-if (major < 20 || major === 21 || (major === 20 && minor < 19) || (major === 22 && minor < 12)) {
-  fail(`Kontiki needs Node 20.19, 22.12 or newer; this is ${process.version}`);
-}
+if (Number.parseInt(process.versions.node, 10) < 26) fail(`Kontiki needs Node 26 or newer; this is ${process.version}`);
 const [stage, program, ...args] = process.argv.slice(2);
 const { install, build } = STAGES[stage] ?? fail(`unknown stage ${stage}; known: ${Object.keys(STAGES).join(', ')}`);
 
@@ -59,6 +60,7 @@ process.env.PATH = [...programs, process.env.PATH].join(delimiter);
 process.env.TURBO_TELEMETRY_DISABLED = '1';
 process.env.DO_NOT_TRACK = '1';
 process.env.npm_config_update_notifier = 'false';
+shareSettingsWithPnpm();
 
 if (process.env.npm_lifecycle_event !== undefined) stopWithParent();
 await installPnpm();
@@ -89,9 +91,16 @@ function checkPath(characters, problem) {
 
 /** Options such as --global are for the npm that runs this. Only how to reach the registry also applies here. */
 function forgetCallingNpm() {
-  const shared = /^npm_config_(.*registry|.*proxy|cafile|strict_ssl|cache|userconfig|.*offline|store_dir)$/i;
   for (const variable of Object.keys(process.env)) {
-    if (/^npm_/i.test(variable) && !shared.test(variable)) delete process.env[variable];
+    if (/^npm_/i.test(variable) && !SHARED_SETTINGS.test(variable)) delete process.env[variable];
+  }
+}
+
+/** pnpm reads `.npmrc`, but not the variables of npm. */
+function shareSettingsWithPnpm() {
+  for (const [variable, value] of Object.entries(process.env)) {
+    const own = `p${variable.toLowerCase()}`;
+    if (SHARED_SETTINGS.test(variable) && !(own.toUpperCase() in process.env)) process.env[own] ??= value;
   }
 }
 
@@ -152,8 +161,6 @@ async function installDependencies(needed) {
   await run('pnpm', [
     'install',
     process.env.CI ? '--frozen-lockfile' : '--prefer-frozen-lockfile',
-    // Replaces what was installed with other settings, without a question.
-    '--config.confirm-modules-purge=false',
     ...(process.stdout.isTTY ? [] : ['--reporter=append-only', '--loglevel=warn']),
     ...INSTALLS[level],
   ]);

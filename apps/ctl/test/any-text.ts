@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** Text of any characters, mostly from the begin of Unicode. */
 export const anyText: fc.Arbitrary<string> = fc

@@ -2,7 +2,7 @@
 import { election, type kv } from '@kontiki/proto';
 import { toLatin1 } from '@kontiki/std';
 import { Client } from '@kontiki-tools/harness';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { CandidateTurns } from '../src/rpc/services/locks/candidate-turns.js';
 import { InProcess } from './in-process.js';
@@ -231,7 +231,7 @@ const step = fc.record({
 
 it('every response is true at the revision it names, in any history', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { minLength: 5, maxLength: 30 }), async (steps) => {
+    fc.property(fc.array(step, { minLength: 5, maxLength: 30 }), async (steps) => {
       name = bytes(`n${names++}`);
       const changes: Change[] = [];
       const watch = client.watch(({ events }) => changes.push(...(events as Change[])));

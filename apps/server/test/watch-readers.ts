@@ -57,7 +57,7 @@ export function chunkReader(open: () => Socket): WatchReader {
     let expected: 'headers' | 'length' | number = 'headers';
     socket.on('error', (error) => shapes.push(error.message));
     socket.on('data', (data: string) => {
-      for (text += data; ; ) {
+      for (text += data; ;) {
         const separator = expected === 'headers' ? '\r\n\r\n' : '\r\n';
         const end = typeof expected === 'number' ? expected : text.indexOf(separator);
         if (end < 0 || text.length < end + separator.length) return;

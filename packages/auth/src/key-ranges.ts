@@ -29,7 +29,7 @@ export class KeyRanges {
   static cover(sets: readonly KeyRanges[], { start, end, single }: KeyRange): boolean {
     /** The first key that is not known to be covered. */
     let next = start === '' ? LOWEST : start;
-    for (let hasMoved = true; hasMoved; ) {
+    for (let hasMoved = true; hasMoved;) {
       hasMoved = false;
       for (const set of sets) {
         const reach = set.#at(next)?.end;

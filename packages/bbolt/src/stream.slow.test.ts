@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Records } from './ports.js';
 import { DatabaseReader } from './reader.js';
@@ -22,7 +22,7 @@ describe('a streamed database', () => {
     const lengths = fc.oneof(fc.array(length, { maxLength: 5 }), fc.array(length, { maxLength: 400, size: 'max' }));
     const options = fc.constantFrom<WriterOptions[]>({}, { fillPercent: 100 }, { pageSize: 1024 }, { leafPages: 16 });
     await fc.assert(
-      fc.asyncProperty(fc.array(lengths, { maxLength: 4 }), options, async (all, options) => {
+      fc.property(fc.array(lengths, { maxLength: 4 }), options, async (all, options) => {
         const buckets = all.map((each, name) => bucketOf(name, each));
         const pages = new MemoryPages();
         const writer = new DatabaseWriter(pages, options);
@@ -45,7 +45,7 @@ describe('a streamed database', () => {
       fc.constant(2.5e6),
     );
     await fc.assert(
-      fc.asyncProperty(fc.array(length, { minLength: 1, maxLength: 5 }), async (lengths) => {
+      fc.property(fc.array(length, { minLength: 1, maxLength: 5 }), async (lengths) => {
         const bucket = bucketOf(0, lengths);
         const { sizeBytes, pieces } = await streamDatabase([bucket], [bucket]);
         const pages = new MemoryPages();

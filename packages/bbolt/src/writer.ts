@@ -130,7 +130,7 @@ export class DatabaseWriter {
       // Checked when the complete file is written.
       if (this.#frontOnly) measureAll(tree, cursor);
       else {
-        for (let stop = this.#addWhileRoom(tree, cursor, last, bucket); stop !== 'end'; ) {
+        for (let stop = this.#addWhileRoom(tree, cursor, last, bucket); stop !== 'end';) {
           await (stop === 'long' ? tree.addLong(cursor.key, cursor.value) : this.#pages.room);
           stop = this.#addWhileRoom(tree, cursor, last, bucket);
         }

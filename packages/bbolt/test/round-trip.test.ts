@@ -1,5 +1,5 @@
 import { SeededRandom } from '@kontiki/std';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { MemoryPages, type NaiveShape, readNaively, writeNaively } from '../src/testing/index.js';
 import { linesOf } from '../src/testing/naive-model.js';
@@ -9,7 +9,7 @@ const pageSize = fc.constantFrom(1024, 1024, 2048, 4096, 65_536);
 
 it('a written file has the same content for the reader and the reference reader', () =>
   fc.assert(
-    fc.asyncProperty(
+    fc.property(
       flatDatabase,
       pageSize,
       fc.integer({ min: 10, max: 100 }),
@@ -34,17 +34,11 @@ it('the reader returns the content of all files of the reference writer: nested 
     fanOut: fc.integer({ min: 2, max: 20 }),
   });
   return fc.assert(
-    fc.asyncProperty(
-      nestedDatabase,
-      shape,
-      fc.nat(),
-      fc.integer({ min: 1, max: 50 }),
-      async (root, shape, seed, chunk) => {
-        const file = writeNaively(root, shape, new SeededRandom(seed));
-        expect(linesOf(readNaively(file).root)).toEqual(linesOf(root));
-        expect(await readAll(new MemoryPages(file), chunk)).toEqual(linesOf(root));
-      },
-    ),
+    fc.property(nestedDatabase, shape, fc.nat(), fc.integer({ min: 1, max: 50 }), async (root, shape, seed, chunk) => {
+      const file = writeNaively(root, shape, new SeededRandom(seed));
+      expect(linesOf(readNaively(file).root)).toEqual(linesOf(root));
+      expect(await readAll(new MemoryPages(file), chunk)).toEqual(linesOf(root));
+    }),
     { numRuns: 100 },
   );
 });

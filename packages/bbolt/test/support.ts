@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { DatabaseReader, DatabaseWriter, type PageSource, type Records, type WriterOptions } from '../src/index.js';
 import { MemoryPages, type NaiveBucket } from '../src/testing/index.js';
 import { bytesOf, latin1, linesOf } from '../src/testing/naive-model.js';

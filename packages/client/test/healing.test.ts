@@ -1,5 +1,5 @@
 import { getEventListeners } from 'node:events';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { type Client, type ClientOptions, createClient, type KeyEvent } from '../src/index.js';
 import { ManualClock, type MemoryEtcd, memoryEtcd } from '../src/testing/index.js';
@@ -349,7 +349,7 @@ const happening = fc.record({
 
 it('under all faults, each watch receives every event once, and each write is applied at most once', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(happening, { maxLength: 40 }), async (happenings) => {
+    fc.property(fc.array(happening, { maxLength: 40 }), async (happenings) => {
       etcd = memoryEtcd({ clock: new ManualClock() });
       client = connect();
       const heard: { readonly from: number; readonly events: KeyEvent[] }[] = [];

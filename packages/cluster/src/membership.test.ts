@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodeMemberChange, encodeMemberChange } from './member-change.js';
 import {
@@ -78,8 +78,8 @@ function expectedRejection(
 }
 
 describe('Membership', () => {
-  it('applies and rejects changes like the reference model, and is equal after a restart', () => {
-    fc.assert(
+  it('applies and rejects changes like the reference model, and is equal after a restart', async () => {
+    await fc.assert(
       fc.property(fc.array(change, { maxLength: 40 }), fc.integer({ min: 0, max: 2 }), (changes, maxLearners) => {
         const saved = new Saved();
         const membership = new Membership(1n, saved, saved.load(), maxLearners);
@@ -135,8 +135,8 @@ describe('Membership', () => {
 });
 
 describe('changes in the log', () => {
-  it('are decoded as they were encoded', () => {
-    fc.assert(
+  it('are decoded as they were encoded', async () => {
+    await fc.assert(
       fc.property(change, fc.bigInt({ min: 0n, max: 2n ** 64n - 1n }), (proposed, proposal) => {
         const encoded = encodeMemberChange(proposal, proposed);
         expect(encoded).toMatchObject({ kind: 'change', id: proposal });

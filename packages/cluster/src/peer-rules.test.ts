@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { judgePeer, type LocalFacts, PEER_ROLES, type PeerProfile } from './peer-rules.js';
 
@@ -16,8 +16,8 @@ const profileOf = (id: bigint) =>
     keys: fc.nat(2),
   });
 
-it('both sides agree, identities decide where both have one, and no peer stops a cluster that is in use', () => {
-  fc.assert(
+it('both sides agree, identities decide where both have one, and no peer stops a cluster that is in use', async () => {
+  await fc.assert(
     fc.property(profileOf(1n), profileOf(2n), (a, b) => {
       const { mismatch, loss } = judgePeer(local(a), b);
       expect(judgePeer(local(b), a).mismatch).toBe(mismatch);

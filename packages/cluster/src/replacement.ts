@@ -6,8 +6,7 @@ import { REBUILD_PHASES, type RebuildPhase } from './rebuild.js';
 
 /** What one member knows about the removal of another. `member`: nothing, or not yet. `removed`: there is no rebuild. */
 export type Removal =
-  | { readonly state: 'member' | 'removed' }
-  | { readonly state: RebuildPhase; readonly peerUrls: readonly string[] };
+  { readonly state: 'member' | 'removed' } | { readonly state: RebuildPhase; readonly peerUrls: readonly string[] };
 
 /** From the least informed answer to the most informed one. */
 const STATES: readonly Removal['state'][] = ['member', 'removed', ...REBUILD_PHASES];

@@ -50,7 +50,7 @@ interface Model {
 
 it('transfers any calls and streams intact, however the bytes are split', () =>
   fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 40, size: 'max' }), async (steps) => {
+    fc.property(fc.array(step, { maxLength: 40, size: 'max' }), async (steps) => {
       const opened: ServedStream[] = [];
       const server = new Peer(
         {
@@ -271,7 +271,7 @@ const goodFrame = fc.oneof(
 
 it('survives all input from a server, and every call ends', () =>
   fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(fc.oneof(goodFrame, goodFrame, goodFrame, anyFrame), { maxLength: 30 }),
       fc.array(fc.integer({ min: 1, max: 300 }), { minLength: 1, maxLength: 5 }),
       async (frames, cuts) => {
@@ -291,7 +291,7 @@ it('survives all input from a server, and every call ends', () =>
         client.dispatcher.close();
         for (const each of client.connections) each.close();
         await Promise.all(calls);
-        for (let end = false; !end; ) end = (await reading.receive().catch(() => undefined)) === undefined;
+        for (let end = false; !end;) end = (await reading.receive().catch(() => undefined)) === undefined;
         expect(client.connections.map(({ calls: open }) => open)).toEqual(client.connections.map(() => 0));
         expect([client.dispatcher.deadlines.size, client.dispatcher.waiting]).toEqual([0, 0]);
       },

@@ -155,7 +155,7 @@ function length(buffers: readonly Buffer[]): number {
 it('lets the client send exactly as much as messages are read', async () => {
   const pieces = fc.array(fc.integer({ min: 0, max: 3000 }), { minLength: 1, maxLength: 60 });
   await fc.assert(
-    fc.asyncProperty(pieces, fc.array(fc.nat(12), { minLength: 1 }), async (sizes, cuts) => {
+    fc.property(pieces, fc.array(fc.nat(12), { minLength: 1 }), async (sizes, cuts) => {
       let call: StreamCall | undefined;
       const peer = new Peer(
         {

@@ -93,7 +93,7 @@ it('frames of any type, in any order', () =>
     { numRuns: 600 },
   ));
 
-it('a session with some bytes changed', () => {
+it('a session with some bytes changed', async () => {
   const session = Buffer.concat([
     PREFACE,
     settings([4, 100_000]),
@@ -103,7 +103,7 @@ it('a session with some bytes changed', () => {
     call(11, '/t.T/Deaf'),
     frame(FrameType.RstStream, 0, 11, Buffer.alloc(4)),
   ]);
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(fc.record({ at: fc.nat(session.length - 1), to: fc.nat(255) }), { maxLength: 6 }),
       cuts,

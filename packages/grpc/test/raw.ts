@@ -113,7 +113,7 @@ export const call = (id: number, path: string, text = 'x'): Buffer =>
 
 export function cut(bytes: Buffer): Frame[] {
   const frames: Frame[] = [];
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const length = bytes.readUIntBE(at, 3);
     const payload = bytes.subarray(at + 9, at + 9 + length);
     frames.push({ type: bytes[at + 3]!, flags: bytes[at + 4]!, id: readUint32(bytes, at + 5), payload });

@@ -16,7 +16,7 @@ const MINUTE_MS = 60_000;
 function useNode(version: 'older' | 'newer'): number[] {
   const { setKeepAlive } = Socket.prototype;
   const idleTimesMs: number[] = [];
-  const fake = function (this: Socket, _enable?: boolean, idleMs?: number): Socket {
+  const fake = function (this: Socket, _enable?: unknown, idleMs?: number): Socket {
     if (idleMs !== undefined) idleTimesMs.push(idleMs);
     return this;
   };

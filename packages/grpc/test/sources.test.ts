@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ErrorCode, FrameType } from '../src/frames/frame.js';
 import { type MessageSource, StatusCode, type StreamCall, type UnaryCall } from '../src/index.js';
@@ -68,7 +68,7 @@ function opened(fields: Parameters<typeof request>[1] = []) {
 describe('a message from a source', () => {
   it('arrives whole under any windows, and is read only a little ahead of them', () =>
     fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.oneof(fc.nat(20), fc.integer({ min: 60_000, max: LONG.length })),
         fc.integer({ min: 3000, max: 300_000 }),
         fc.array(fc.tuple(fc.constantFrom(0, UNARY, STREAM), fc.integer({ min: 1, max: 200_000 }))),

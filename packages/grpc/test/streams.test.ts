@@ -1,5 +1,5 @@
 /** How a handler reads and writes a stream. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { FrameType } from '../src/frames/frame.js';
 import { GrpcError } from '../src/index.js';
@@ -185,11 +185,11 @@ describe('write', () => {
     );
   });
 
-  it('gives each message its own frames, whatever its length and however the windows grow', () => {
+  it('gives each message its own frames, whatever its length and however the windows grow', async () => {
     const lengths = fc.array(fc.oneof(fc.nat(20), fc.nat(5000), fc.nat(40_000)), { minLength: 1, maxLength: 20 });
     const write = fc.tuple(fc.constantFrom('parts', 'encoded', 'framed', 'framed and encoded'), lengths);
     const steps = fc.array(fc.tuple(write, fc.oneof(fc.nat(10), fc.nat(100_000))), { maxLength: 8 });
-    fc.assert(
+    await fc.assert(
       fc.property(steps, (history) => {
         const { peer, call } = opened();
         const frames = peer.taken();

@@ -1,5 +1,5 @@
 /** Valid and invalid forms of a unary request, and the responses to them. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { FrameType } from '../src/frames/frame.js';
 import type { OutgoingMessage } from '../src/method.js';
@@ -164,12 +164,12 @@ describe('a message that encodes itself', () => {
 
   const written = (text: string): OutgoingMessage => inPieces(Buffer.from(text, 'latin1'), 0);
 
-  it('produces the same frames as its bytes, for every size and window', () => {
+  it('produces the same frames as its bytes, for every size and window', async () => {
     const sizes = fc.oneof(
       { weight: 9, arbitrary: fc.oneof(fc.nat(20), fc.integer({ min: 4000, max: 4200 }), fc.nat(40_000)) },
       { weight: 1, arbitrary: fc.nat(300_000) },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(sizes, { maxLength: 8 }), fc.nat(500_000), fc.boolean(), (lengths, windowBytes, stuck) => {
         const answers = [undefined, own, written].map((made) => {
           const peer = new Peer({
@@ -195,9 +195,9 @@ describe('a message that encodes itself', () => {
     );
   });
 
-  it('is sent completely and in order if some of it is in memory already, within the windows', () => {
+  it('is sent completely and in order if some of it is in memory already, within the windows', async () => {
     const sizes = fc.array(fc.oneof(fc.nat(40_000), fc.nat(300_000)), { minLength: 1, maxLength: 6 });
-    fc.assert(
+    await fc.assert(
       fc.property(sizes, fc.nat(100_000), fc.integer({ min: 1000, max: 30_000 }), fc.boolean(), (lengths, ...rest) => {
         const [windowBytes, stretchBytes, stuck] = rest;
         const textOf = (length: number): string => `${length},`.repeat(length).slice(0, length);

@@ -1,5 +1,5 @@
 /** A message in memory is sent completely, or its stream is reset: no status follows a part of a message. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ErrorCode, Flag, FrameType } from '../src/frames/frame.js';
 import type { StreamCall, UnaryCall } from '../src/method.js';

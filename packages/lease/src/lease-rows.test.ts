@@ -1,5 +1,5 @@
 import { SeededRandom } from '@kontiki/std';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { LeaseRows, NO_ROW } from './lease-rows.js';
 
@@ -15,9 +15,9 @@ function expectSame(rows: LeaseRows, twin: Map<bigint, { ttlSeconds: number; rem
   }
 }
 
-it('has the same leases as a map, in rows without gaps', () => {
+it('has the same leases as a map, in rows without gaps', async () => {
   const step = fc.tuple(fc.constantFrom('add', 'add', 'remove', 'checkpoint'), id, fc.integer({ min: 1, max: 1e9 }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 200 }), fc.array(id), (steps, others) => {
       const rows = new LeaseRows();
       const twin = new Map();

@@ -1,16 +1,16 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { NO_ROW } from './lease-rows.js';
 import { RowQueue } from './row-queue.js';
 
-it('has the same first row as a sorted list', () => {
+it('has the same first row as a sorted list', async () => {
   const row = fc.nat(40);
   const step = fc.oneof(
     { weight: 4, arbitrary: fc.record({ kind: fc.constant('set' as const), row, time: fc.nat(5) }) },
     { weight: 2, arbitrary: fc.record({ kind: fc.constant('delete' as const), row }) },
     { weight: 1, arbitrary: fc.record({ kind: fc.constant('renumber' as const), row, to: row }) },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 300 }), (steps) => {
       const queue = new RowQueue();
       const twin = new Map<number, { time: number; turn: number }>();

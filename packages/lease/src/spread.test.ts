@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { spread } from './spread.js';
 
@@ -19,9 +19,9 @@ describe('spread', () => {
     expect(spreadOf([0, 400, 500, 900], 2)).toEqual([0, 400, 1000, 1400]);
   });
 
-  it('keeps the limit per second, and postpones as little as possible', () => {
+  it('keeps the limit per second, and postpones as little as possible', async () => {
     const deadlines = fc.array(fc.nat(5000), { maxLength: 60 }).map((all) => all.sort((a, b) => a - b));
-    fc.assert(
+    await fc.assert(
       fc.property(deadlines, fc.integer({ min: 1, max: 7 }), (before, perSecond) => {
         const after = spreadOf(before, perSecond);
         expect(after).toHaveLength(before.length);

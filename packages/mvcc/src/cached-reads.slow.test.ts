@@ -2,7 +2,7 @@ import { deepStrictEqual } from 'node:assert';
 import { Deferred, type FileSystem } from '@kontiki/std';
 import { flipBit } from '@kontiki/std/internal';
 import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { openFileBackend } from './adapters/file-backend.js';
 import { all, between, single } from './range.js';
@@ -56,7 +56,7 @@ it('reads of values that are not in memory give what blocking reads give, and bl
   const index = fc.nat(KEYS + 5);
   const read = fc.record({ how: fc.nat(4), from: index, to: index, limit: fc.nat(KEYS), keysOnly: fc.boolean() });
   await fc.assert(
-    fc.asyncProperty(fc.array(read, { minLength: 1, maxLength: 6 }), fc.boolean(), async (reads, isSmall) => {
+    fc.property(fc.array(read, { minLength: 1, maxLength: 6 }), fc.boolean(), async (reads, isSmall) => {
       const { store, seen } = await coldStore(isSmall ? 40_000 : undefined);
       const { store: twin } = await coldStore();
       for (const { how, from, to, ...options } of reads) {

@@ -133,7 +133,7 @@ export class CachedReads {
 async function fetchMissing({ versions }: StoreState, missing: readonly number[]): Promise<Uint8Array | undefined> {
   if (missing.length === 1 && versions.history.fetchOne !== undefined)
     return await versions.history.fetchOne(missing[0]!);
-  for (let at = 0; at < missing.length; ) at = await versions.fetch(missing, at, missing);
+  for (let at = 0; at < missing.length;) at = await versions.fetch(missing, at, missing);
   return undefined;
 }
 

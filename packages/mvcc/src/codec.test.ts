@@ -1,5 +1,5 @@
 import { concat, EMPTY, fromLatin1 } from '@kontiki/std';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   decodeKey,
@@ -87,7 +87,7 @@ describe('a stored KeyValue', () => {
     });
   });
 
-  it('is CORRUPT if it is invalid, and is never read beyond its end', () => {
+  it('is CORRUPT if it is invalid, and is never read beyond its end', async () => {
     for (const bad of [
       '0a',
       '0a02 61',
@@ -101,7 +101,7 @@ describe('a stored KeyValue', () => {
     ]) {
       expect(() => decodeKeyValue(hex(bad)), bad).toThrow(expect.objectContaining({ code: 'CORRUPT' }));
     }
-    fc.assert(
+    await fc.assert(
       fc.property(keyValues, fc.nat(), (kv, at) => {
         const bytes = encodeKeyValue(kv);
         try {

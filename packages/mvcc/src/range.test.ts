@@ -1,5 +1,5 @@
 import { fromLatin1 } from '@kontiki/std';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { all, between, contains, from, fromEtcd, isEmpty, prefix, single } from './range.js';
 

@@ -1,5 +1,5 @@
 import { compare } from '@kontiki/std';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodeRevision, encodeRevision, isTombstone } from './revision.js';
 

@@ -13,6 +13,6 @@ export function collectOrdinals(
     for (let i = from; i < to; i++) ordinals.push(ordinalAt(leaf, backwards ? from + to - 1 - i : i, revision));
     return !inSteps;
   };
-  for (let rest: KeyRange | null = range; rest !== null; ) rest = index.leavesStep(rest, revision, visit, backwards);
+  for (let rest: KeyRange | null = range; rest !== null;) rest = index.leavesStep(rest, revision, visit, backwards);
   return ordinals.filter((ordinal) => ordinal >= 0);
 }

@@ -1,5 +1,5 @@
 import { ManualClock } from '@kontiki/std/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { decodeKey } from '../src/codec.js';
 import { KeyIndex } from '../src/index/key-index.js';
@@ -54,7 +54,7 @@ it('runs of deletes have the effects of single ones, also in a transaction that 
     }),
   );
   await fc.assert(
-    fc.asyncProperty(fc.constantFrom(5, 256, 600), fc.array(fc.array(op, { maxLength: 4 })), async (count, txns) => {
+    fc.property(fc.constantFrom(5, 256, 600), fc.array(fc.array(op, { maxLength: 4 })), async (count, txns) => {
       const outcomeOf = async (store: MvccStore) => {
         const run = (success: Txn['success']): unknown => {
           try {
@@ -90,7 +90,7 @@ it('reads and deletes leave packed keys packed', async () => {
   const filling = new Write(source, history, 1, 8);
   for (const key of keysOf(500)) filling.put(key, VALUE, 0n);
   // Encoding packs the leaves.
-  for (const encoder = index.encoder(); encoder.next() !== undefined; );
+  for (const encoder = index.encoder(); encoder.next() !== undefined;);
   const packed: boolean[] = [];
   const view = new IncrementalView(source as never, {
     revision: 2,

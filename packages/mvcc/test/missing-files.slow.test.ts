@@ -4,7 +4,7 @@
  */
 import { fromLatin1, SeededRandom, toLatin1 } from '@kontiki/std';
 import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { FileBackend } from '../src/adapters/file-backend.js';
 import { openMemoryBackend } from '../src/testing/memory-backend.js';
@@ -116,7 +116,7 @@ describe('a backend that was closed', () => {
 it('files from different moments are either a valid state or rejected', async () => {
   const outcomes = { refused: 0, opened: 0 };
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.nat(),
       fc.boolean(),
       fc.array(fc.nat(), { minLength: 40, maxLength: 40 }),

@@ -221,7 +221,7 @@ function* plainIn(program: Buffer): Generator<Buffer> {
 /** The end of a descriptor whose name ends at `start`; its fields are in order. */
 function fieldsEnd(program: Buffer, start: number): number {
   let at = start;
-  for (let last = PACKAGE; ; ) {
+  for (let last = PACKAGE; ;) {
     const tag = program[at]!;
     const isField = (tag & 7) === 2 && tag >= last && tag <= SYNTAX;
     if (!isField) return at;

@@ -1,5 +1,5 @@
 import { kontiki, rpc } from '@kontiki/proto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { namespaceOf } from './namespace.js';
 
@@ -35,8 +35,8 @@ it.each(['', '\0', 'z'])('so does a watcher without a key, up to %j', (end) => {
   expect(text((value as rpc.WatchCreateRequest).key)).toBe('a/\0');
 });
 
-it('what was added to the keys of a request is removed from the same keys of a response', () => {
-  fc.assert(
+it('what was added to the keys of a request is removed from the same keys of a response', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ minLength: 1, maxLength: 9 }), (key) => {
       const request = rpc.PutRequest.encode(rpc.PutRequest.create({ key, prevKv: true })).finish();
       const stored = rpc.PutRequest.decode(namespace.requests.get(put.path)!(request)).key;

@@ -288,7 +288,7 @@ export class RawNode {
     const { role, leader, id, outbox, options } = this.#state;
     if (role === 'leader') return propose(this.#state, kind, data, first);
     if (leader === NO_NODE) return { accepted: 0, refused: 'noLeader' };
-    for (let at = first; at < data.length; ) {
+    for (let at = first; at < data.length;) {
       const entries: ProposedEntry[] = [];
       for (let bytes = 0; at < data.length; at++) {
         const entry = { kind, data: data[at]! };

@@ -7,12 +7,7 @@
  * - `PEER_CLOSED`: this member ended the request, because the peer was removed or the transport stopped.
  */
 export type PeerErrorCode =
-  | 'MALFORMED_FRAME'
-  | 'FRAME_TOO_LARGE'
-  | 'SNAPSHOT_LENGTH'
-  | 'PEER_SILENT'
-  | 'PEER_REFUSED'
-  | 'PEER_CLOSED';
+  'MALFORMED_FRAME' | 'FRAME_TOO_LARGE' | 'SNAPSHOT_LENGTH' | 'PEER_SILENT' | 'PEER_REFUSED' | 'PEER_CLOSED';
 
 /** Failed communication with another member. */
 export class PeerError extends Error {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { chunkOf } from './endless-response.js';
 import { type ResponseHead, ResponseParser } from './response-parser.js';
@@ -29,10 +29,10 @@ function parse(bytes: Uint8Array, splits: readonly number[] = []) {
 
 const text = (...lines: string[]): Uint8Array => Buffer.from(lines.join('\r\n'), 'latin1');
 
-it('reads what the other side writes, split at any position', () => {
+it('reads what the other side writes, split at any position', async () => {
   const chunks = fc.array(fc.uint8Array({ minLength: 1, maxLength: 40 }), { maxLength: 8 });
   const ends = fc.constantFrom('', '0\r\n\r\n', '0;x=y\r\nTrailer: 1\r\nA: b\r\n\r\n');
-  fc.assert(
+  await fc.assert(
     fc.property(chunks, ends, fc.array(fc.nat()), (bodies, end, splits) => {
       const head = text('HTTP/1.1 200 OK', 'Transfer-Encoding: chunked', 'X-One:  two ', '', '');
       const bytes = Buffer.concat([head, ...bodies.map(chunkOf), Buffer.from(end)]);

@@ -1,7 +1,7 @@
 import { raft } from '@kontiki/proto';
 import type { AppendMessage, Message } from '@kontiki/raft';
 import { concat } from '@kontiki/std';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { append, message } from './testing/arbitrary.js';
 import type { FrameDecoder } from './wire/frames.js';

@@ -19,10 +19,7 @@ import { measuredRange } from './usage.js';
  * - a function: throws AuthError if the caller does not have the permission for the request.
  */
 export type AccessRule<Request = never> =
-  | 'anyone'
-  | 'known'
-  | 'root'
-  | ((caller: Caller, request: Request) => Synchronous<void>);
+  'anyone' | 'known' | 'root' | ((caller: Caller, request: Request) => Synchronous<void>);
 
 type Rules<Definition extends ServiceDefinition> = {
   readonly [Name in keyof Definition['methods']]: AccessRule<RequestOf<Definition['methods'][Name]>>;

@@ -1,5 +1,5 @@
 import { rpc } from '@kontiki/proto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { checkPut, checkRange, checkTxn } from './checks.js';
 import { RequestError } from './request-error.js';
@@ -95,7 +95,7 @@ describe('duplicate keys', () => {
   });
 
   /** One level without nesting: every pair of a put with a put or a delete. */
-  it('of one level are what comparing every pair finds', () => {
+  it('of one level are what comparing every pair finds', async () => {
     const key = fc.constantFrom('a', 'b', 'c', 'd');
     const flat = fc.oneof(
       key.map((k) => ({ op: put(k), put: k, from: '', to: '' })),
@@ -106,7 +106,7 @@ describe('duplicate keys', () => {
         to: end === '' ? `${from}\0` : end,
       })),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(flat, { maxLength: 6 }), (ops) => {
         const clash = ops.some((one, i) =>
           ops.some((other, j) =>

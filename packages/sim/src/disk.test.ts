@@ -1,5 +1,5 @@
 import type { File, FileSystem } from '@kontiki/std';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Machine, SimProcess } from './machine.js';
 import { Simulation } from './simulation.js';
@@ -282,7 +282,7 @@ describe('a disk and its reference model', () => {
 
   it('have the same files after any history; a power cut adds nothing', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.nat(), fc.array(step, { maxLength: 40 }), async (seed, steps) => {
+      fc.property(fc.nat(), fc.array(step, { maxLength: 40 }), async (seed, steps) => {
         const { simulation, machine } = bench(seed);
         let process: SimProcess = machine.process!;
         let files = new Map<string, number[]>();
@@ -342,7 +342,7 @@ describe('a disk and its reference model', () => {
   it('a power cut has no effect after everything was synced', async () => {
     const writes = fc.array(fc.tuple(name, fc.nat(2_000), fc.uint8Array({ maxLength: 1_200 })), { maxLength: 20 });
     await fc.assert(
-      fc.asyncProperty(fc.nat(), writes, async (seed, list) => {
+      fc.property(fc.nat(), writes, async (seed, list) => {
         const { simulation, machine, disk } = bench(seed);
         for (const [each, at, data] of list) {
           const file = await disk.open(`/${each}`, (await disk.exists(`/${each}`)) ? 'write' : 'create');

@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { type Event, EventQueue } from './event-queue.js';
 
-it('returns events by time and order of arrival, like a sorted list', () => {
+it('returns events by time and order of arrival, like a sorted list', async () => {
   const commands = fc.array(fc.option(fc.nat({ max: 5 }), { nil: undefined }), { maxLength: 200 });
-  fc.assert(
+  await fc.assert(
     fc.property(commands, (list) => {
       const queue = new EventQueue();
       const naive: Event[] = [];

@@ -1,5 +1,5 @@
 import { runInNewContext } from 'node:vm';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { AssertionError } from './assert.js';
 import {
@@ -43,8 +43,8 @@ describe('checkBytes', () => {
 });
 
 describe('compare', () => {
-  it('has the same order as Buffer.compare and latin1 strings', () => {
-    fc.assert(
+  it('has the same order as Buffer.compare and latin1 strings', async () => {
+    await fc.assert(
       fc.property(bytes, bytes, (a, b) => {
         expect(compare(a, b)).toBe(Buffer.compare(a, b));
         const [x, y] = [toLatin1(a), toLatin1(b)];
@@ -64,8 +64,8 @@ describe('compare', () => {
 });
 
 describe('copy and concat', () => {
-  it('return new arrays', () => {
-    fc.assert(
+  it('return new arrays', async () => {
+    await fc.assert(
       fc.property(fc.array(anyBytes, { maxLength: 5 }), (parts) => {
         const whole = concat(parts);
         expect(Buffer.from(whole)).toEqual(Buffer.concat(parts));
@@ -85,8 +85,8 @@ describe('copy and concat', () => {
 });
 
 describe('prefixEnd', () => {
-  it('is the end of the range of all keys with the prefix', () => {
-    fc.assert(
+  it('is the end of the range of all keys with the prefix', async () => {
+    await fc.assert(
       fc.property(bytes, bytes, (prefix, other) => {
         const end = prefixEnd(prefix);
         const begins = equals(other.subarray(0, prefix.length), prefix);
@@ -112,11 +112,11 @@ describe.each([
   ['with Buffer', (): void => {}],
   ['without', (): void => void vi.stubGlobal('Buffer', undefined)],
 ])('latin1 %s', (_, prepare) => {
-  it('converts to text and back, with one character per byte', () => {
+  it('converts to text and back, with one character per byte', async () => {
     prepare();
     const all = Uint8Array.from({ length: 256 }, (_, i) => i);
     expect([...toLatin1(all)].map((character) => character.charCodeAt(0))).toEqual([...all]);
-    fc.assert(
+    await fc.assert(
       fc.property(anyBytes, fc.nat(10), (whole, from) => {
         const part = whole.subarray(from);
         const text = toLatin1(part);

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, expect, it, vi } from 'vitest';
 import loadWabt from 'wabt';
 import type { crc32c } from './crc32c.js';
@@ -36,7 +36,7 @@ it('agrees with the tables for any length, offset and initial value', async () =
   const { byTables, byFolding } = await loadBoth();
   const nearPowerOfTwo = fc.tuple(fc.integer({ min: 9, max: 17 }), fc.nat(40)).map(([bits, by]) => 2 ** bits + by - 20);
   const lengths = fc.oneof(fc.nat(10_000), fc.nat(200_000), nearPowerOfTwo);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(2 ** 20), fc.nat(40), lengths, fc.nat(0xffff_ffff), (offset, start, length, previous) => {
       const [bytes, end] = [data.subarray(offset), start + length];
       expect(byFolding(bytes, previous, start, end)).toBe(byTables(bytes, previous, start, end));

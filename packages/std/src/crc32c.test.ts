@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { crc32c } from './crc32c.js';
 
@@ -43,9 +43,9 @@ describe('crc32c', () => {
       }),
     ));
 
-  it('matches a bitwise implementation for long parts of a buffer at any alignment', () => {
+  it('matches a bitwise implementation for long parts of a buffer at any alignment', async () => {
     const buffer = Uint8Array.from({ length: 5000 }, (_, i) => Math.imul(i * i, 0x9e3779b1) >>> 24);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(20), fc.nat(20), fc.nat(4900), fc.nat(0xffff_ffff), (offset, start, length, previous) => {
         const [bytes, end] = [buffer.subarray(offset), start + length];
         expect(crc32c(bytes, previous, start, end)).toBe(bitwise(bytes.subarray(start, end), previous));

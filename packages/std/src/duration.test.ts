@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { durationProblem, formatDuration, parseDuration } from './duration.js';
 
@@ -56,8 +56,8 @@ describe('durations', () => {
     expect(formatDuration(ms)).toBe(text);
   });
 
-  it('can be parsed from their formatted text', () => {
-    fc.assert(
+  it('can be parsed from their formatted text', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: -(2 ** 40), max: 2 ** 40 }), (us) => {
         expect(parseDuration(formatDuration(us / 1000))).toBeCloseTo(us / 1000, 5);
       }),

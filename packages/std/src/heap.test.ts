@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Heap } from './heap.js';
 
@@ -46,8 +46,8 @@ const action = fc.oneof(
 );
 
 describe('Heap', () => {
-  it('returns the same as a sorted list', () => {
-    fc.assert(
+  it('returns the same as a sorted list', async () => {
+    await fc.assert(
       fc.property(fc.array(action, { maxLength: 200 }), (actions) => {
         const heap = new Heap<number>();
         const list = new SortedList();

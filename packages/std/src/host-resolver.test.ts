@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
 import { HostResolver } from './host-resolver.js';
 import { noopLogger } from './logger.js';
@@ -58,7 +58,7 @@ it('names that are known to be slow delay no other name, and each gets its turn'
   const calls = fc.array(call, { minLength: 20, maxLength: 60 });
   const queries = 2 * hosts.length;
   await fc.assert(
-    fc.asyncProperty(fc.integer({ min: 2, max: 4 }), durations, calls, async (threads, slow, history) => {
+    fc.property(fc.integer({ min: 2, max: 4 }), durations, calls, async (threads, slow, history) => {
       const pool = new Pool(threads);
       for (const [i, ms] of slow.entries()) pool.records.set(hosts[i]!, { ms });
       // Healthy names wait in this round, which must not make them count as slow.

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { AssertionError } from './assert.js';
 import { IntervalTree } from './interval-tree.js';
@@ -44,13 +44,13 @@ class IntervalList {
 const sorted = (values: Iterable<number>) => [...values].sort((a, b) => a - b);
 
 describe('IntervalTree', () => {
-  it('returns the same as a linear search', () => {
+  it('returns the same as a linear search', async () => {
     const step = fc.oneof(
       { weight: 6, arbitrary: interval.map((one) => ({ kind: 'add' as const, one })) },
       { weight: 2, arbitrary: interval.map((one) => ({ kind: 'delete' as const, one })) },
       { weight: 3, arbitrary: fc.nat().map((which) => ({ kind: 'deleteHeld' as const, which })) },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(step, { maxLength: 80 }),
         fc.array(fc.tuple(point, fc.option(point, { nil: undefined }))),

@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { PagedArray } from './paged-array.js';
 
-it('contains the last written values', () => {
+it('contains the last written values', async () => {
   const place = fc.nat(5000);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(place, fc.option(fc.nat(), { nil: undefined }))), fc.array(place), (steps, asked) => {
       const pages = new PagedArray<number>();
       const twin = new Map<number, number | undefined>();

@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { PagedColumn } from './paged-column.js';
 
-it('contains the last written values, and 0 elsewhere', () => {
+it('contains the last written values, and 0 elsewhere', async () => {
   const place = fc.nat(5000);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(place, fc.double())), fc.array(place), (steps, asked) => {
       const column = new PagedColumn(Float64Array);
       const twin = new Map();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { type Permit, Semaphore } from './semaphore.js';
 
@@ -15,11 +15,11 @@ it('owners take turns, and a permit that is released while it waits is never gra
   expect(order).toEqual(['a1', 'b1', 'c1', 'a3', 'b2']);
 });
 
-it('grants what a plain queue grants', () => {
+it('grants what a plain queue grants', async () => {
   const steps = fc.array(
     fc.oneof(fc.record({ weight: fc.integer({ min: 1, max: 12 }) }), fc.record({ end: fc.nat() })),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(steps, (history) => {
       const semaphore = new Semaphore(10);
       const all: { weight: number; state: 'waits' | 'runs' | 'ended'; permit: Permit }[] = [];

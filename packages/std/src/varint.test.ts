@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import {
   bigVarintSize,
@@ -33,7 +33,7 @@ function naiveDecode(bytes: readonly number[]): { value: bigint; length: number 
 const EDGES = Array.from({ length: 64 }, (_, bits) => [2n ** BigInt(bits), 2n ** BigInt(bits + 1) - 1n]).flat();
 const uint64 = fc.nat({ max: 64 }).chain((bits) => fc.bigInt({ min: 0n, max: 2n ** BigInt(bits) - 1n }));
 
-it('writes every form of a value as the naive encoder does, and nothing around it', () => {
+it('writes every form of a value as the naive encoder does, and nothing around it', async () => {
   const property = fc.property(uint64, (value) => {
     const expected = naiveEncode(value);
     const check = (size: number, write: (into: Uint8Array) => number): void => {
@@ -48,10 +48,10 @@ it('writes every form of a value as the naive encoder does, and nothing around i
     }
     if (value <= MAX_SAFE) check(varintSize(Number(value)), (into) => writeVarint(into, 1, Number(value)));
   });
-  fc.assert(property, { examples: [0n, ...EDGES].map((value) => [value]), numRuns: 500 });
+  await fc.assert(property, { examples: [0n, ...EDGES].map((value) => [value]), numRuns: 500 });
 });
 
-it('reads any bytes as the naive decoder does, and none beyond the limit', () => {
+it('reads any bytes as the naive decoder does, and none beyond the limit', async () => {
   const reader = new VarintReader();
   const continued = fc.array(fc.oneof(fc.constant(0x80), fc.integer({ min: 0x80, max: 0xff })), {
     maxLength: 11,
@@ -75,5 +75,5 @@ it('reads any bytes as the naive decoder does, and none beyond the limit', () =>
     expect(uint64Of(reader.low, reader.high)).toBe(value);
     expect(int64Of(reader.low, reader.high)).toBe(BigInt.asIntN(64, value));
   });
-  fc.assert(property, { examples: EDGES.map((value) => [naiveEncode(value)]), numRuns: 1000 });
+  await fc.assert(property, { examples: EDGES.map((value) => [naiveEncode(value)]), numRuns: 1000 });
 });

@@ -13,7 +13,7 @@ export function walkTree<Node, Context>(
   visit: (node: Node, context: Context) => TreeLevel<Node, Context> | undefined,
 ): void {
   let outer: (readonly [level: TreeLevel<Node, Context>, next: number])[] | undefined;
-  for (let level = roots, next = 0; ; ) {
+  for (let level = roots, next = 0; ;) {
     if (next < level.nodes.length) {
       const children = visit(level.nodes[next++]!, level.context);
       if (children === undefined) continue;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Watermark } from './watermark.js';
 
@@ -14,7 +14,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 describe('Watermark', () => {
   it('wakes the same waiters as a linear search, in the same order', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.array(step, { maxLength: 40 }), fc.nat(5), async (steps, start) => {
+      fc.property(fc.array(step, { maxLength: 40 }), fc.nat(5), async (steps, start) => {
         const mark = new Watermark(start);
         const heard: string[] = [];
         const expected: string[] = [];

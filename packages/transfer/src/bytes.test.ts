@@ -1,21 +1,21 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { decodeText, encodeText, endOfPrefix, fromBytes, fromUtf8, parseKey, showKey } from './bytes.js';
 
 const anyKey = fc.uint8Array({ maxLength: 12 }).map(fromBytes);
 
-it('shows every key as text that stands for no other key', () => {
+it('shows every key as text that stands for no other key', async () => {
   const text = fc.string({ unit: 'binary', maxLength: 12 }).map((each) => fromBytes(encodeText(each)));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(anyKey, text), (key) => {
       expect(parseKey(showKey(key))).toBe(key);
     }),
   );
 });
 
-it('takes the same bytes for UTF-8 as the decoder does', () => {
+it('takes the same bytes for UTF-8 as the decoder does', async () => {
   const text = fc.string({ unit: 'binary' }).map(encodeText);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(fc.uint8Array({ maxLength: 4 }), text), (bytes) => {
       expect(fromUtf8(fromBytes(bytes))).toBe(decodeText(bytes));
     }),
@@ -34,8 +34,8 @@ it('takes a backslash that begins no byte as it is', () => {
   for (const path of ['C:\\app\\x64', '\\\\host\\share', 'bin\\x64']) expect(parseKey(path)).toBe(path);
 });
 
-it('ends a range behind all keys with the prefix', () => {
-  fc.assert(
+it('ends a range behind all keys with the prefix', async () => {
+  await fc.assert(
     fc.property(anyKey, anyKey, (prefix, key) => {
       const end = endOfPrefix(prefix);
       expect(key >= prefix && (end === '\0' || key < end)).toBe(key.startsWith(prefix));

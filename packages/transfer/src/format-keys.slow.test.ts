@@ -1,5 +1,5 @@
 import { parseEnv } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { encodeText, fromBytes, fromUtf8, toUtf8 } from './bytes.js';
@@ -32,7 +32,7 @@ it.each(EXPORT_FORMATS)('whatever is exported as %s imports to the same bytes', 
     bytes,
   );
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.uniqueArray(pair, { selector: ([key]) => key, maxLength: 4 }),
       fc.boolean(),
       async (pairs, either) => {

@@ -98,7 +98,7 @@ function spansOf(text: string): readonly Span[] {
   const open: string[] = [];
   let isValue = false;
   let [parts, dots] = [0, 0];
-  for (let at = 0; ; ) {
+  for (let at = 0; ;) {
     const pattern: RegExp = isValue ? VALUE : NAME;
     pattern.lastIndex = at;
     const match = pattern.exec(text);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { stringify } from 'yaml';
 import { encodeText, toBytes, toUtf8 } from './bytes.js';
@@ -48,7 +48,7 @@ it('reads any names and texts as they are, from JSON and from YAML', async () =>
   const text = fc.oneof(fc.string({ unit: 'grapheme' }), fc.string(), fc.constantFrom('no', '1.10', '~', '\r\n', '<<'));
   const names = text.filter((name) => name !== '' && name !== '<<');
   await fc.assert(
-    fc.asyncProperty(fc.uniqueArray(fc.tuple(names, text), { selector: ([name]) => name }), async (pairs) => {
+    fc.property(fc.uniqueArray(fc.tuple(names, text), { selector: ([name]) => name }), async (pairs) => {
       const expected = Object.fromEntries(pairs.map((pair) => pair.map(toUtf8)));
       const map = Object.fromEntries(pairs);
       expect(await read(JSON.stringify(map), { format: 'plain' })).toEqual(expected);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { planImport } from '../src/actions/compare.js';
 import { planDelete } from '../src/actions/delete.js';
@@ -164,7 +164,7 @@ it.each(KINDS)('%s writes only what was confirmed and reports the truth, whateve
   const seenEndings = new Set<string>();
   let mostInFlight = 0;
   await fc.assert(
-    fc.asyncProperty(scenario, async ({ earlier, removed, later, to, maxTxnOps, disturbances, choices }) => {
+    fc.property(scenario, async ({ earlier, removed, later, to, maxTxnOps, disturbances, choices }) => {
       const memory = Object.assign(new MemoryStore(), { maxTxnOps });
       memory.stated = { ...memory.stated, maxTxnOps };
       for (const [key, value, lease] of earlier) memory.put([[key, value]], lease);

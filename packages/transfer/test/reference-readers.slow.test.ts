@@ -1,7 +1,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { parseEnv } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { type FileFormat, fromUtf8, readImportFile, TransferError } from '../src/index.js';
 
@@ -43,7 +43,7 @@ const python =
     );
 
 async function compare(format: FileFormat, generated: fc.Arbitrary<string | Buffer>, reader: Reader): Promise<void> {
-  const files = fc.sample(generated, FILES).map((file) => Buffer.from(file));
+  const files = (await fc.sample(generated, { numRuns: FILES })).map((file) => Buffer.from(file));
   const imported: Values[] = [];
   for (const file of files) {
     const result = await readImportFile(file, { format }).catch((error: unknown) => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { planMove } from '../src/actions/move.js';
 import { resumePlan, runPlan } from '../src/actions/run.js';
@@ -23,7 +23,7 @@ const scenario = fc.record({
 
 it('an undo of a move loses neither a moved value nor a write of others, whatever interferes', async () => {
   await fc.assert(
-    fc.asyncProperty(scenario, async ({ leases, maxTxnOps, isFromHistory, disturbances }) => {
+    fc.property(scenario, async ({ leases, maxTxnOps, isFromHistory, disturbances }) => {
       const memory = Object.assign(new MemoryStore(), { maxTxnOps });
       memory.stated = { ...memory.stated, maxTxnOps };
       for (const [i, name] of NAMES.entries()) memory.put([[`a/${name}`, name]], leases[i]);

@@ -1,5 +1,5 @@
 import { concat, crc32c } from '@kontiki/std';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodeSegment } from '../test/naive-decoder.js';
 import { record } from '../test/support.js';
@@ -26,9 +26,9 @@ function writing({ type, data }: WalRecord): WalRecordWriter {
 }
 
 describe('an encoded batch', () => {
-  it('is decoded by an independent decoder, with any sizes and sync markers', () => {
+  it('is decoded by an independent decoder, with any sizes and sync markers', async () => {
     const encoder = new BatchEncoder();
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(records, { maxLength: 4 }),
         fc.integer({ min: 0, max: 0xffff_ffff }),

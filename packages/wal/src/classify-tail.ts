@@ -86,7 +86,7 @@ class WrittenSectors {
 
   /** The end of the present bytes that start at `from`, at most `to`. */
   async runFrom(from: number, to: number): Promise<number> {
-    for (let at = from; at < to; ) {
+    for (let at = from; at < to;) {
       const end = this.#chunkEnd(at, to);
       if (!(await this.#isPresent(at))) return at;
       at = end;
@@ -97,7 +97,7 @@ class WrittenSectors {
   /** For each byte of `[from, to)`: 1 if it is present. */
   async flags(from: number, to: number): Promise<Uint8Array> {
     const flags = new Uint8Array(to - from);
-    for (let at = from; at < to; ) {
+    for (let at = from; at < to;) {
       const end = this.#chunkEnd(at, to);
       if (await this.#isPresent(at)) flags.fill(1, at - from, end - from);
       at = end;

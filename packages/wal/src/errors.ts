@@ -9,12 +9,7 @@ import { isNoSpace } from '@kontiki/std';
  * - `WAL_CLOSED`: the log is closed.
  */
 export type WalErrorCode =
-  | 'WAL_CORRUPT'
-  | 'WAL_MISSING'
-  | 'WAL_EXISTS'
-  | 'WAL_NO_SPACE'
-  | 'WAL_POISONED'
-  | 'WAL_CLOSED';
+  'WAL_CORRUPT' | 'WAL_MISSING' | 'WAL_EXISTS' | 'WAL_NO_SPACE' | 'WAL_POISONED' | 'WAL_CLOSED';
 
 export interface WalErrorOptions extends ErrorOptions {
   /** Position of the corruption. Set for `WAL_CORRUPT`, unless whole files are missing. */

@@ -118,7 +118,7 @@ export async function firstRecords(fileSystem: FileSystem, path: string): Promis
 async function drain(
   reading: AsyncGenerator<readonly WalRecord[], SegmentEnd>,
 ): Promise<{ readonly end: SegmentEnd; readonly last: WalRecord | undefined }> {
-  for (let last: WalRecord | undefined; ; ) {
+  for (let last: WalRecord | undefined; ;) {
     const step = await reading.next();
     if (step.done === true) return { end: step.value, last };
     last = step.value.at(-1);

@@ -62,7 +62,7 @@ export async function cutTail(
 /** Copies `[from, to)` with a bounded buffer. Source and target may be the same file. */
 export async function copy(source: File, from: number, to: number, target: File, at: number): Promise<void> {
   const buffer = new Uint8Array(Math.min(WINDOW_BYTES, to - from));
-  for (let done = 0; from + done < to; ) {
+  for (let done = 0; from + done < to;) {
     const read = await source.read(buffer.subarray(0, Math.min(buffer.length, to - from - done)), from + done);
     if (read === 0) break;
     await target.write([buffer.subarray(0, read)], at + done);

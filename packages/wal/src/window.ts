@@ -27,7 +27,7 @@ export class Window {
   /** The checksum of `[start, end)`, continued from `previous`. */
   async crc(start: number, end: number, previous: number): Promise<number> {
     let crc = previous;
-    for (let at = start; at < end; ) {
+    for (let at = start; at < end;) {
       const bytes = (await this.bytes(at, 1)).subarray(0, end - at);
       if (bytes.length === 0) break;
       crc = crc32c(bytes, crc);
@@ -40,7 +40,7 @@ export class Window {
   async contentEnd(start: number, end: number): Promise<number> {
     let contentEnd = start;
     const buffer = new Uint8Array(Math.max(0, Math.min(end - start, SCAN_BYTES)));
-    for (let at = start; at < end; ) {
+    for (let at = start; at < end;) {
       const bytes = buffer.subarray(0, await this.#file.read(buffer.subarray(0, end - at), at));
       if (bytes.length === 0) break;
       const length = lengthWithoutZeros(bytes);

@@ -44,7 +44,7 @@ async function cacheInPieces(fileSystem: FileSystem, path: string, range: ZeroRa
   await withDescriptor(fileSystem, path, position, false, async (cached) => {
     const write = async (offset: number): Promise<void> =>
       cached.write([ZEROS.subarray(offset, Math.min(offset + pieceBytes, bytes))], position + offset);
-    for (let offset = 0; offset < bytes; ) {
+    for (let offset = 0; offset < bytes;) {
       const writes: Promise<void>[] = [];
       for (; offset < bytes && writes.length < CONCURRENT_PIECES; offset += pieceBytes) writes.push(write(offset));
       // After a failure, records are written to this range. No piece may still be on its way then.

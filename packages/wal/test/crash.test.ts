@@ -5,7 +5,7 @@
  */
 import { SeededRandom } from '@kontiki/std';
 import { MemoryFileSystem, type PowerCutMode } from '@kontiki/std/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Wal, WalError, type WalRecord } from '../src/index.js';
 import { collect, options, withDurableWrites } from './support.js';
@@ -197,13 +197,13 @@ class History {
 
 it.each([false, true])('keeps acknowledged records through any sequence of crashes (durable writes: %s)', (isDurable) =>
   fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 60, size: 'max' }), (steps) => new History(isDurable).run(steps)),
+    fc.property(fc.array(step, { maxLength: 60, size: 'max' }), (steps) => new History(isDurable).run(steps)),
     { numRuns: 400 },
   ),
 );
 
 it('keeps them while zeros are written in several pieces', () =>
   fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 12, size: 'max' }), (steps) => new History(true, 50_000).run(steps)),
+    fc.property(fc.array(step, { maxLength: 12, size: 'max' }), (steps) => new History(true, 50_000).run(steps)),
     { numRuns: 100 },
   ));

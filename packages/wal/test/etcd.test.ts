@@ -28,7 +28,7 @@ function etcdDisk(): MemoryFileSystem {
 function fields(data: Uint8Array): Map<number, number> {
   const numbers = new Map<number, number>();
   const varint = new VarintReader();
-  for (let at = 0; at < data.length; ) {
+  for (let at = 0; at < data.length;) {
     const tag = data[at++]!;
     at = varint.read64(data, at, data.length);
     assert(at > 0, 'a record has valid varints');

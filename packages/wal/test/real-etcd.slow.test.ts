@@ -82,7 +82,7 @@ describe.skipIf(findEtcd() === undefined)('a real etcd', () => {
       initial: all.slice(1, 2),
     });
     const random = new SeededRandom(11);
-    for (let at = 2; at < all.length; ) {
+    for (let at = 2; at < all.length;) {
       const batch = all.slice(at, at + 1 + random.int(8));
       at += batch.length;
       written.push(...batch);

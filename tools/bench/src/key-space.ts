@@ -48,7 +48,7 @@ export async function revisionOf(client: Client): Promise<number> {
 /** The revision once it no longer changes: cancelled calls may still be in progress. */
 export async function settledRevisionOf(client: Client): Promise<number> {
   let seen = await revisionOf(client);
-  for (let still = 0; still < 3; ) {
+  for (let still = 0; still < 3;) {
     await sleep(SETTLE_MS);
     const now = await revisionOf(client);
     still = now === seen ? still + 1 : 0;

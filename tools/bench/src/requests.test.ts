@@ -1,5 +1,5 @@
 import { rpc } from '@kontiki/proto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { KEY_SPACE, keyOf, randomKey, randomValue, VALUE_BYTES } from './key-space.js';
 import { get, LIST_KEYS, list, PAGE_KEYS, page, put, serializableGet } from './requests.js';

@@ -39,7 +39,7 @@ export async function buildCommandLineProgram({ entry, constants, chunks }) {
     platform: 'node',
     external: (id) => dependencies.some((name) => id === name || id.startsWith(`${name}/`)),
     resolve: { conditionNames: ['@kontiki/source', 'node', 'import'] },
-    transform: { target: 'node20.19', define: constants },
+    transform: { target: 'node26', define: constants },
     plugins: [rawText, lazyBuiltinsInRolldown],
     preserveEntrySignatures: false,
     checks: { ineffectiveDynamicImport: false, pluginTimings: false },

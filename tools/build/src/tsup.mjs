@@ -1,5 +1,5 @@
 // @ts-check
-// What the packages' tsup.config.ts share. It is JavaScript, because Node 20 loads it without a compiler.
+// What the packages' tsup.config.ts share.
 import { writeEntryPoints } from './entry-points.mjs';
 
 export { copyIntoFallback, writeCommonJs } from './commonjs.mjs';
@@ -10,7 +10,7 @@ export { writeEntryPoints };
 /** @import { Options } from 'tsup' */
 
 /**
- * Builds ES modules for Node 20.
+ * Builds ES modules for Node 26.
  *
  * @param {...string} files  the entry points, such as `src/index.ts`
  * @returns {Options}
@@ -21,7 +21,8 @@ export function preset(...files) {
     // of the entries.
     entry: Object.fromEntries(files.map((file) => [file.replace(/^src\/|\.ts$/g, ''), file])),
     format: ['esm'],
-    target: 'node20.19',
+    // Browsers and the parsers of bundlers also read these files, and not all of them know `using`.
+    target: ['node26', 'es2025'],
     platform: 'node',
     // Without `node:`, bundlers take modules that they do not know for packages.
     removeNodeProtocol: false,

@@ -73,7 +73,7 @@ describe.skipIf(process.platform === 'win32')('the set-up', () => {
       detached: true,
     });
     const lines = createInterface({ input: shell.stdout })[Symbol.asyncIterator]();
-    const nextLine = async (): Promise<string> => (await lines.next()).value;
+    const nextLine = async (): Promise<string> => (await lines.next()).value!;
     const closed = once(shell, 'close');
     onTestFinished(async () => void (await closed));
     let line = '';
@@ -89,7 +89,8 @@ describe.skipIf(process.platform === 'win32')('the set-up', () => {
     for (const [name, script] of Object.entries(PROGRAMS)) write(`../bin/${name}`, `#!/bin/sh\n${SLOW}\n${script}\n`);
     write('tools/setup/setup.mjs', readFileSync(join(root, 'tools/setup/setup.mjs'), 'utf8'));
     write('package.json', { packageManager });
-    write('pnpm-workspace.yaml', { packages: ['apps/*', 'packages/*', 'tools/*'] });
+    // Otherwise pnpm asks the registry about itself, for the lockfile.
+    write('pnpm-workspace.yaml', { packages: ['apps/*', 'packages/*', 'tools/*'], pmOnFail: 'ignore' });
     write('apps/server/package.json', { name: 'kontiki', dependencies: { '@kontiki/std': 'workspace:*' } });
     write('packages/std/package.json', { name: '@kontiki/std', version: '1.0.0', bin: { tool: 'tool.js' } });
     write('packages/std/tool.js', '#!/usr/bin/env node\n');

@@ -39,7 +39,7 @@ const ALLOWED: Readonly<Record<string, readonly string[]>> = {
     ...['@colors/colors', 'ansi-regex', 'emoji-regex', 'is-fullwidth-code-point', 'string-width', 'strip-ansi'],
     ...PARSERS,
     // Loaded to start a command on Windows only.
-    ...['cross-spawn', 'isexe', 'path-key', 'shebang-command', 'shebang-regex', 'which'],
+    ...['cross-spawn', 'path-key', 'shebang-command', 'shebang-regex'],
     // Loaded for s3:// only.
     ...['checksums', 'client-s3', 'core', 'middleware-sdk-s3', 'nested-clients', 'signature-v4-multi-region'].map(aws),
     ...['token-providers', 'types', 'xml-builder'].map(aws),
@@ -129,7 +129,7 @@ describe('what is installed', () => {
 
   it('runs no script of its own, nor has ours one', () => {
     const settings = parse(readFileSync(join(root, 'pnpm-workspace.yaml'), 'utf8')) as Record<string, unknown>;
-    expect(settings['onlyBuiltDependencies']).toEqual([]);
+    expect(new Set(Object.values(settings['allowBuilds'] as object))).toEqual(new Set([false]));
     expect(Object.keys(settings)).not.toContain('dangerouslyAllowAllBuilds');
     const scripts = Object.keys(lockfile.importers).flatMap((folder) => {
       const manifest = JSON.parse(readFileSync(join(root, folder, 'package.json'), 'utf8')) as { scripts?: object };

@@ -89,7 +89,7 @@ export class Fuzzer {
   async #shorten(find: FailingInput): Promise<FailingInput> {
     let shortest = find;
     for (let size = find.bytes.length >> 1; size > 0; size >>= 1) {
-      for (let at = 0; at < shortest.bytes.length; ) {
+      for (let at = 0; at < shortest.bytes.length;) {
         const { bytes } = shortest;
         const shorter = Buffer.concat([bytes.subarray(0, at), bytes.subarray(at + size)]);
         const error = await this.#run(shorter);

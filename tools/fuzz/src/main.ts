@@ -58,7 +58,7 @@ async function fuzz(target: Target): Promise<boolean> {
       `${target.name}: ${what}; ${fuzzer.runs} inputs, ${coverage.size} characters of code covered, ${kept} inputs saved, ${seconds()} s`,
     );
   let failure = await fuzzer.begin();
-  for (let reportedMs = startMs; failure === undefined && performance.now() - startMs < minutes * 60 * SECOND; ) {
+  for (let reportedMs = startMs; failure === undefined && performance.now() - startMs < minutes * 60 * SECOND;) {
     failure = await fuzzer.round();
     if (performance.now() - reportedMs < PROGRESS_EVERY_MS) continue;
     reportedMs = performance.now();

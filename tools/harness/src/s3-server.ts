@@ -112,7 +112,7 @@ export class S3Server {
     closeSync(log);
     this.#process = child;
     const filer = `http://127.0.0.1:${this.#port('filer.port')}`;
-    for (const endMs = performance.now() + READY_MS; performance.now() < endMs && child.exitCode === null; ) {
+    for (const endMs = performance.now() + READY_MS; performance.now() < endMs && child.exitCode === null;) {
       // A folder of the filer is a bucket.
       const stored = await fetch(`${filer}/buckets/backups/ready`, { method: 'PUT', body: 'yes' }).catch(
         () => undefined,

@@ -67,7 +67,7 @@ export class SmallDisk {
   fill(): void {
     const file = openSync(this.#filler, 'a');
     try {
-      for (let size = CHUNK.length; size >= 1; ) {
+      for (let size = CHUNK.length; size >= 1;) {
         try {
           writeSync(file, CHUNK, 0, size);
         } catch (error) {

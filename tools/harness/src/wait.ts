@@ -16,7 +16,7 @@ const MAX_ROUND_MS = 2_000;
 /** Repeats a check until it has a result. @returns undefined if there is none in time */
 export async function poll<T>(check: Check<T>, options: WaitOptions = {}): Promise<T | undefined> {
   const { timeoutMs = 50_000, intervalMs } = options;
-  for (let waitedMs = 0; ; ) {
+  for (let waitedMs = 0; ;) {
     const startedMs = performance.now();
     const result = await check();
     if (result !== false && result !== undefined) return result;

@@ -105,7 +105,7 @@ export class KeyStore {
     if (rights.canRead(prefix, end)) return this.#list(options);
     const entries: Entry[] = [];
     let searched = 0;
-    for (let part = rights.firstReadable(options.from || prefix, end); part !== undefined; ) {
+    for (let part = rights.firstReadable(options.from || prefix, end); part !== undefined;) {
       const page = await this.#list({ ...options, from: part.from }, part.end === '\0' ? '' : part.end);
       entries.push(...page.entries);
       searched += page.searched;

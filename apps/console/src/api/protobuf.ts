@@ -8,7 +8,7 @@ export interface Field {
 
 /** Yields the fields of an encoded message, in their order. @throws RangeError if it is truncated */
 export function* fieldsOf(message: Bytes): Generator<Field, void> {
-  for (const reader = new Reader(message); reader.at < message.length; ) {
+  for (const reader = new Reader(message); reader.at < message.length;) {
     const tag = reader.varint();
     yield { number: Math.floor(tag / 8), value: reader.value(tag) };
   }

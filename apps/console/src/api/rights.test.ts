@@ -1,5 +1,5 @@
 import { endOfPrefix } from '@kontiki/transfer';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Gateway } from './gateway.js';
 import { type Entry, KeyStore } from './key-store.js';
@@ -19,8 +19,8 @@ const allows = (all: readonly Permission[], right: 'canRead' | 'canWrite', name:
     return each[right] && (each.end === '' ? name === each.key : name >= each.key && isBefore);
   });
 
-it('allows what one of the permissions allows', () => {
-  fc.assert(
+it('allows what one of the permissions allows', async () => {
+  await fc.assert(
     fc.property(permissions, key, (all, name) => {
       const rights = new Rights(all);
       expect(rights.canRead(name)).toBe(allows(all, 'canRead', name));
@@ -33,7 +33,7 @@ it('allows what one of the permissions allows', () => {
 it('lists exactly the keys and folders that the user may read, and asks for no others', async () => {
   const namesOf = (keys: readonly string[]): string[] => [...new Set(keys.map((each) => /^[^/]*\/?/.exec(each)![0]))];
   await fc.assert(
-    fc.asyncProperty(permissions, fc.uniqueArray(key, { maxLength: 40, size: 'max' }), async (all, keys) => {
+    fc.property(permissions, fc.uniqueArray(key, { maxLength: 40, size: 'max' }), async (all, keys) => {
       keys.sort();
       const server = new Gateway(async (url) => {
         const query = new URLSearchParams(String(url).split('?')[1]);
@@ -47,7 +47,7 @@ it('lists exactly the keys and folders that the user may read, and asks for no o
       });
       const store = new KeyStore(server, () => new Rights(all));
       const listed: Entry[] = [];
-      for (let from: string | undefined = ''; from !== undefined; ) {
+      for (let from: string | undefined = ''; from !== undefined;) {
         const page = await store.list({ prefix: '', separator: '/', from });
         listed.push(...page.entries);
         from = page.next;

@@ -1,9 +1,9 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { numberText } from './number-text.js';
 
-it('groups the digits as browsers do in English', () => {
-  fc.assert(
+it('groups the digits as browsers do in English', async () => {
+  await fc.assert(
     fc.property(fc.nat(), (value) => {
       expect(numberText(value)).toBe(value.toLocaleString('en'));
     }),

@@ -12,7 +12,7 @@ export const separator: Signal<string> = preference<string>('separator', '/');
 export function foldersAbove(name: Key): readonly Key[] {
   const divider = parseKey(separator.value);
   const folders: Key[] = [];
-  for (let start = 0; divider !== ''; ) {
+  for (let start = 0; divider !== '';) {
     const end = name.indexOf(divider, start + (name.startsWith(divider, start) ? divider.length : 0));
     start = end + divider.length;
     if (end < 0 || start === name.length) break;

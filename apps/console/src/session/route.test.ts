@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { formatRoute, parseRoute } from './route.js';
 
-it('reads the links that it writes, whatever a key contains', () => {
+it('reads the links that it writes, whatever a key contains', async () => {
   const params = fc.dictionary(fc.constantFrom('key', 'prefix', 'rev'), fc.string({ unit: 'grapheme', minLength: 1 }));
-  fc.assert(
+  await fc.assert(
     fc.property(params, (given) => {
       const route = { page: 'keys', params: { ...given } };
       expect(parseRoute(formatRoute(route))).toEqual(route);

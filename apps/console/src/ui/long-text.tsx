@@ -29,7 +29,7 @@ export function LongText({ text, render = (each) => each }: LongTextProps): JSX.
 
 function blocksOf(text: string): readonly { readonly part: string; readonly lines: number }[] {
   const blocks = [];
-  for (let at = 0; at < text.length; ) {
+  for (let at = 0; at < text.length;) {
     let part = text.slice(at, at + BLOCK_CHARACTERS);
     // After a line, or else after a whole character.
     if (at + part.length < text.length)

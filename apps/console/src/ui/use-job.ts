@@ -25,7 +25,7 @@ export function useJob<Name extends JobName>(
   const run = async (): Promise<void> => {
     const { signal } = runner.closed;
     runner.isRunning = true;
-    for (let last: unknown; runner.input !== undefined && runner.input !== last && !signal.aborted; ) {
+    for (let last: unknown; runner.input !== undefined && runner.input !== last && !signal.aborted;) {
       const current = runner.input;
       last = current;
       const limited = maxMs === undefined ? signal : AbortSignal.any([signal, AbortSignal.timeout(maxMs)]);

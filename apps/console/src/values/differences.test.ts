@@ -1,5 +1,5 @@
 import { diffLines, hunksOf } from '@kontiki/transfer/differences';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { diffPages } from './differences.js';
 import { merge } from './merge.js';
@@ -8,8 +8,8 @@ import { lineEndOf, mergedText } from './merge-parts.js';
 const text = fc.array(fc.constantFrom('a', 'b', 'c', ''), { maxLength: 12 }).map((lines) => lines.join('\n'));
 
 describe('a difference', () => {
-  it('contains both texts', () => {
-    fc.assert(
+  it('contains both texts', async () => {
+    await fc.assert(
       fc.property(text, text, (before, after) => {
         const lines = diffLines(before, after);
         if (lines.some(({ kind }) => kind === 'skipped')) return;
@@ -56,8 +56,8 @@ describe('a difference', () => {
 });
 
 describe('a merge', () => {
-  it('has the change of the only side that made one', () => {
-    fc.assert(
+  it('has the change of the only side that made one', async () => {
+    await fc.assert(
       fc.property(text, text, (base, changed) => {
         expect(mergedText(merge(base, changed, base), new Map())).toBe(changed);
         expect(mergedText(merge(base, base, changed), new Map())).toBe(changed);
@@ -65,8 +65,8 @@ describe('a merge', () => {
     );
   });
 
-  it('has both changes if they are apart, and an equal change once', () => {
-    fc.assert(
+  it('has both changes if they are apart, and an equal change once', async () => {
+    await fc.assert(
       fc.property(text, text, text, (first, second, changed) => {
         const joined = (...texts: string[]): string =>
           texts.map((each, i) => each.replace(/^/gm, `${i}`)).join('\n-\n');
@@ -86,8 +86,8 @@ describe('a merge', () => {
     expect(mergedText(parts, new Map([[1, 'both']]), lineEndOf(base, mine, theirs))).toBe(expected);
   });
 
-  it('is with CRLF what it is with LF', () => {
-    fc.assert(
+  it('is with CRLF what it is with LF', async () => {
+    await fc.assert(
       fc.property(text, text, text, fc.constantFrom('mine', 'theirs', 'both'), (base, mine, theirs, choice) => {
         fc.pre((base + mine + theirs).includes('\n'));
         const merged = (end: string): string => {

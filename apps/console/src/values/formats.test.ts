@@ -1,11 +1,11 @@
 import { encodeText } from '@kontiki/transfer';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { detectFormat, editableText, FORMATS, formatsOf, indentJson, parseValue, showValue } from './formats.js';
 
-it('keeps every byte of a value that is saved as it was opened', () => {
+it('keeps every byte of a value that is saved as it was opened', async () => {
   const value = fc.oneof(fc.uint8Array({ maxLength: 50 }), fc.string().map(encodeText), fc.json().map(encodeText));
-  fc.assert(
+  await fc.assert(
     fc.property(value, fc.constantFrom(...FORMATS), (bytes, format) => {
       if (!formatsOf(bytes).includes(format)) return;
       expect(parseValue(editableText(bytes, format), format)).toEqual(Uint8Array.from(bytes));
@@ -28,9 +28,9 @@ describe('the format of a value', () => {
 });
 
 describe('indented JSON', () => {
-  it('has the same tokens and the layout of JSON.stringify', () => {
-    fc.assert(
-      fc.property(fc.jsonValue({ noUnicodeString: false }), (value) => {
+  it('has the same tokens and the layout of JSON.stringify', async () => {
+    await fc.assert(
+      fc.property(fc.jsonValue({ stringUnit: 'binary' }), (value) => {
         const text = JSON.stringify(value);
         expect(indentJson(text)).toBe(JSON.stringify(JSON.parse(text), null, 2));
       }),

@@ -9,15 +9,7 @@
  * - `STORAGE`: a file cannot be read or written now.
  */
 export type BackupErrorCode =
-  | 'CORRUPT'
-  | 'MISSING'
-  | 'EXISTS'
-  | 'IN_USE'
-  | 'MISMATCH'
-  | 'KEY'
-  | 'UNKNOWN_POINT'
-  | 'REFUSED'
-  | 'STORAGE';
+  'CORRUPT' | 'MISSING' | 'EXISTS' | 'IN_USE' | 'MISMATCH' | 'KEY' | 'UNKNOWN_POINT' | 'REFUSED' | 'STORAGE';
 
 /** Something that a user of backups has to know. The message names the remedy. */
 export class BackupError extends Error {

@@ -62,7 +62,7 @@ export class Collector implements AsyncDisposable {
     };
     for (const url of [...this.#given, ...this.#readers.keys()]) askEndpoint(url);
     // Tasks add further tasks.
-    for (let count = 0; count < tasks.size; ) count = (await Promise.all(tasks.values())).length;
+    for (let count = 0; count < tasks.size;) count = (await Promise.all(tasks.values())).length;
     const results = await Promise.all(tasks.values());
     this.#previous = {
       atMs: Date.now(),

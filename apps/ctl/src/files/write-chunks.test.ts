@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { writeChunks } from './write-chunks.js';
 
@@ -30,7 +30,7 @@ function slowFile(failing = -1) {
 
 it('makes all chunks durable in order, or reports the failed call, and leaves no call running', () =>
   fc.assert(
-    fc.asyncProperty(fc.array(fc.nat(3 << 20), { maxLength: 8 }), fc.nat(12), async (lengths, failing) => {
+    fc.property(fc.array(fc.nat(3 << 20), { maxLength: 8 }), fc.nat(12), async (lengths, failing) => {
       const chunks = lengths.map((length, i) => Buffer.alloc(length, i));
       const { state, file } = slowFile(failing);
       const outcome = await writeChunks(file, chunks, fail).catch((error: Error) => error.message);

@@ -1,12 +1,12 @@
 import { isUtf8 } from 'node:buffer';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { anyBytes, anyText } from '../../test/any-text.js';
 import { forCell, forTerminal, toBytes, toText } from './text.js';
 
 describe('bytes as text', () => {
-  it('come back as they were, whatever they are', () => {
-    fc.assert(
+  it('come back as they were, whatever they are', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 40 }), anyText, (bytes, text) => {
         expect([...toBytes(toText(bytes))]).toEqual([...bytes]);
         // Among characters, too.
@@ -16,7 +16,7 @@ describe('bytes as text', () => {
     );
   });
 
-  it('are decoded as by trying each character on its own', () => {
+  it('are decoded as by trying each character on its own', async () => {
     const naive = (bytes: Uint8Array): string => {
       if (bytes.length === 0) return '';
       const length = [1, 2, 3, 4].find((each) => isUtf8(bytes.subarray(0, each)));
@@ -25,15 +25,15 @@ describe('bytes as text', () => {
         : String.fromCharCode(0xdc00 + bytes[0]!);
       return first + naive(bytes.subarray(length ?? 1));
     };
-    fc.assert(fc.property(anyBytes, (bytes) => toText(bytes) === naive(bytes)));
+    await fc.assert(fc.property(anyBytes, (bytes) => toText(bytes) === naive(bytes)));
   });
 
   it('are never made of a surrogate that stands for no byte', () => {
     expect([...toBytes('\udcff\ud800a\udc7f')]).toEqual([0xff, ...Buffer.from('\ufffda\ufffd')]);
   });
 
-  it('are what UTF-8 says where they are UTF-8', () => {
-    fc.assert(fc.property(anyText, (text) => toText(Buffer.from(text)) === text));
+  it('are what UTF-8 says where they are UTF-8', async () => {
+    await fc.assert(fc.property(anyText, (text) => toText(Buffer.from(text)) === text));
   });
 });
 

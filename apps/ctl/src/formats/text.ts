@@ -35,7 +35,7 @@ function decodeLossless(bytes: Uint8Array): string {
     units[end++] = unit;
     units[end++] = unit >> 8;
   };
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const length = sequenceLength(bytes, at);
     const point = length === 0 ? LONE_BYTE + bytes[at]! : codePointOf(bytes, at, length);
     if (point > 0xffff) put(0xd7c0 + (point >> 10));

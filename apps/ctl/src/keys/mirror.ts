@@ -36,7 +36,7 @@ export class Mirror {
     let copied = revision;
     for await (const page of pagesOf(this.#source, this.#prefix, { revision })) {
       copied = page.revision;
-      for (let at = 0; at < page.kvs.length; ) at += await this.#putFirst(page.kvs.slice(at, at + this.#batchKeys));
+      for (let at = 0; at < page.kvs.length;) at += await this.#putFirst(page.kvs.slice(at, at + this.#batchKeys));
     }
     return copied;
   }

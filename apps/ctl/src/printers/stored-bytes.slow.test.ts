@@ -1,5 +1,5 @@
 import { rpc } from '@kontiki/proto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { anyBytes } from '../../test/any-text.js';
 import { quote } from '../formats/go/quote.js';
@@ -36,7 +36,7 @@ const anyPairs = fc.array(fc.record({ key: anyBytes, value: anyValue }), { minLe
 it.each(Object.entries(MODELS))('%s prints any keys and values as their text would be printed', async (name, model) => {
   const [format = '', hexFlag] = name.split(' ');
   await fc.assert(
-    fc.asyncProperty(anyPairs, fc.boolean(), async (kvs, isTTY) => {
+    fc.property(anyPairs, fc.boolean(), async (kvs, isTTY) => {
       const written: Uint8Array[] = [];
       const stdout = new ProcessOutput({ isTTY, write: (bytes, onWritten) => written.push(bytes) && onWritten() });
       const printer = await createPrinter(format, hexFlag !== undefined, { stdout } as unknown as Host);

@@ -32,7 +32,7 @@ export interface ChildOptions {
 /** @returns the exit code; 255 after a signal. @throws Error when it cannot be started */
 export async function runChild(command: readonly string[], options: ChildOptions): Promise<number> {
   // Node cannot start a `.cmd` file, such as npm. cross-spawn runs it in cmd.exe, and keeps its arguments as text.
-  const spawnProgram = process.platform === 'win32' ? (await import('cross-spawn')).default.spawn : spawn;
+  const spawnProgram = process.platform === 'win32' ? (await import('cross-spawn')).spawn : spawn;
   return new Promise((resolve, reject) => {
     const [program = ''] = command;
     const child = start(command, options, spawnProgram);

@@ -39,7 +39,7 @@ export async function* decodeInBatches(
 /** @returns where the complete fields of a watch response end, and where the next one does if that is known */
 function wholeFields(bytes: Uint8Array): { readonly end: number; readonly nextEnd: number } {
   const varint = new VarintReader();
-  for (let end = 0; ; ) {
+  for (let end = 0; ;) {
     const tag = varint.read(bytes, end, bytes.length);
     let nextEnd = tag < 0 ? tag : varint.read64(bytes, varint.end, bytes.length);
     if (nextEnd === VARINT_TRUNCATED) return { end, nextEnd: end };

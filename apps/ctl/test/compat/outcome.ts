@@ -98,7 +98,7 @@ export async function runKontikictl({ words, env, stdin, isEndless }: CommandLin
 
 /** Resolves when something was printed, and nothing more comes. */
 async function quiet(count: () => number): Promise<void> {
-  for (let before = 0; before === 0 || before !== count(); ) {
+  for (let before = 0; before === 0 || before !== count();) {
     before = count();
     await delay(QUIET_MS, undefined, { ref: false });
   }

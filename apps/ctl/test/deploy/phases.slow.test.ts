@@ -1,5 +1,5 @@
 import { appendFileSync, cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { forcesNewCluster } from '../../src/deploy/plan/member-config.js';
 import { FakeSite } from './fake-site.js';
@@ -68,7 +68,7 @@ describe('recover', () => {
       term: fc.integer({ min: 2, max: 3 }),
       index: fc.integer({ min: 50, max: 53 }),
     });
-    const property = fc.asyncProperty(
+    const property = fc.property(
       fc.array(member, { minLength: 2, maxLength: 5 }),
       fc.boolean(),
       async (members, hasLearner) => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { pemOf } from '../../src/certificates/chain.js';
 import { BACKUP_VARIABLES, hashOf, type PackageFacts, type Usage } from '../../src/deploy/plan/model.js';
@@ -387,7 +387,7 @@ describe('the backup', () => {
   });
 });
 
-it('keeps a quorum, starts only what may start, and leaves nothing unreported, in any state', () => {
+it('keeps a quorum, starts only what may start, and leaves nothing unreported, in any state', async () => {
   const member = fc.record({
     state: fc.constantFrom('ready', 'ready', 'ready', 'ready', 'unready', 'stopped', 'unreachable', 'wiped', 'added'),
     change: fc.constantFrom('none', 'setting', 'package', 'pending'),
@@ -445,5 +445,5 @@ it('keeps a quorum, starts only what may start, and leaves nothing unreported, i
       expect(left.map((line) => line.split(' ')[0]).sort()).toEqual(unfinished);
     },
   );
-  fc.assert(property, { numRuns: 200 });
+  await fc.assert(property, { numRuns: 200 });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { describeStep } from '../../src/deploy/plan/describe.js';
 import { planRemoval } from '../../src/deploy/plan/removal.js';
@@ -47,9 +47,9 @@ it('does without a dead machine, and says what is left there', () => {
   });
 });
 
-it('removes a member exactly if the healthy voters that remain are a majority of the rest', () => {
+it('removes a member exactly if the healthy voters that remain are a majority of the rest', async () => {
   const member = fc.record({ isReady: fc.boolean(), isLearner: fc.boolean() });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(member, { minLength: 1, maxLength: 7 }), (members) => {
       const w = world(members.length);
       w.each((machine, _, i) => {

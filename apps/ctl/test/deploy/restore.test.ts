@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { bumpAbove } from '../../src/backup/read/bump-step.js';
 import { pemOf } from '../../src/certificates/chain.js';
@@ -325,8 +325,8 @@ describe('a drill', () => {
   });
 });
 
-it('begins above every revision that is known to have been used', () => {
-  fc.assert(
+it('begins above every revision that is known to have been used', async () => {
+  await fc.assert(
     fc.property(
       fc.nat(),
       fc.maxSafeNat().map((n) => n % 2 ** 40),
@@ -338,11 +338,11 @@ it('begins above every revision that is known to have been used', () => {
 });
 
 describe('runs that are interrupted, with reboots in between', () => {
-  it('never run old and restored members together, and exchange no data once a restored one has started', () => {
+  it('never run old and restored members together, and exchange no data once a restored one has started', async () => {
     const interruptions = fc.array(fc.record({ steps: fc.nat(6), reboots: fc.subarray(['m1', 'm2', 'm3']) }), {
       maxLength: 12,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(interruptions, (runs) => {
         const w = world();
         const properties: Record<string, string[]> = {};

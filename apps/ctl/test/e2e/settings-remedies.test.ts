@@ -162,7 +162,7 @@ it('the advice on memory and on the number of voters ends its findings, and keep
   await rig.start(['m1', 'm2'], '--memory-budget=128MiB');
   // Long keys fill the index quickly.
   let keys = 0;
-  for (let refusal = ''; !refusal.includes('memory'); ) {
+  for (let refusal = ''; !refusal.includes('memory');) {
     const body = JSON.stringify({ key: btoa(String(keys).padEnd(500_000, 'k')) });
     const response = await fetch(`${rig.member('m1').clientUrl}/v3/kv/put`, { method: 'POST', body });
     refusal = await response.text();

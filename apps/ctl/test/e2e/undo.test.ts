@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ServerProcess } from '@kontiki-tools/harness';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { type Ran, runInProcess } from '../in-process.js';
 
@@ -60,7 +60,7 @@ const scenario = fc.record({
 
 it('each source takes random actions back as the model says, and keeps what others write', async () => {
   const seed = Date.now();
-  const scenarios = fc.sample(scenario, { seed, numRuns: 40 }).map((each, i) => ({
+  const scenarios = (await fc.sample(scenario, { seed, numRuns: 40 })).map((each, i) => ({
     ...each,
     source: (['history', 'snapshot', 'backup', 'history'] as const)[i % 4]!,
     prefix: `random/${i}/`,
@@ -205,7 +205,7 @@ it('diff and plans show the changed line, put losses first, and mark what they c
 
 it('restores a value near the request limit, and names one that leaves no room for a condition', async () => {
   await ctl('put large/near', 'x'.repeat(MAX_REQUEST_BYTES - 120));
-  for (let size = MAX_REQUEST_BYTES - 10; (await ctl('put large/full', 'x'.repeat(size))).code !== 0; ) size -= 5;
+  for (let size = MAX_REQUEST_BYTES - 10; (await ctl('put large/full', 'x'.repeat(size))).code !== 0;) size -= 5;
   await write(put('large/small', 'v'));
   const revision = await write(del('large/near'), del('large/full'), del('large/small'));
   expect(await ctl(`kv undo ${revision} --apply`)).toMatchObject({

@@ -1,6 +1,6 @@
 import { ConditionalPutView, PutRequestView, rpc } from '@kontiki/proto';
 import { equals } from '@kontiki/std';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { isCanonicalConditionalPut, isCanonicalPut } from './canonical-form.js';
 
@@ -57,9 +57,9 @@ it.each([
     isCanonical: (bytes: Uint8Array) => isCanonicalConditionalPut(txnView, bytes),
     encodeAgain: (bytes: Uint8Array) => rpc.TxnRequest.encode(rpc.TxnRequest.decode(bytes)).finish(),
   },
-])('a simple $name is canonical exactly if the encoder writes its bytes', (kind) => {
+])('a simple $name is canonical exactly if the encoder writes its bytes', async (kind) => {
   const seen = new Set<boolean>();
-  fc.assert(
+  await fc.assert(
     fc.property(kind.messages, (list) => {
       const bytes = Uint8Array.from(list);
       if (!kind.isSimple(bytes)) return;

@@ -1,12 +1,12 @@
 import { LogSink, type LogTarget } from '@kontiki/daemon/log';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { ChainedTarget } from './chained-target.js';
 import { CHAIN_START, isValidSuccessor, positionOf } from './hash-chain.js';
 
 it('is one hash chain of what was written, whatever could not be', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(fc.boolean(), { maxLength: 40 }), fc.boolean(), async (writable, sync) => {
+    fc.property(fc.array(fc.boolean(), { maxLength: 40 }), fc.boolean(), async (writable, sync) => {
       const written: string[] = [];
       let full = false;
       const appendSync = (chunk: Uint8Array): void => {

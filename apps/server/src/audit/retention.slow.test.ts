@@ -49,7 +49,7 @@ async function verified(): Promise<string> {
 async function search(text = ''): Promise<Record<'found' | 'missing' | 'expired', number>> {
   const searchPage = createAuditSearch({ path, keys: 'plain', isInHistory: () => true });
   const sum = { found: 0, missing: 0, expired: 0 };
-  for (let cursor: string | undefined = ''; cursor !== undefined; ) {
+  for (let cursor: string | undefined = ''; cursor !== undefined;) {
     const page = (await searchPage(new URLSearchParams({ text, cursor }))) as AuditPage;
     sum.found += page.lines.length;
     sum.missing += page.missing;

@@ -83,7 +83,7 @@ export class StoredFile {
   /** Reads the lines before an offset, or all. */
   async *backwards(offset: number = Number.POSITIVE_INFINITY): AsyncGenerator<Chunk> {
     let buffer = Buffer.allocUnsafe(CHUNK_BYTES);
-    for (let end = Math.min(offset, this.#isCompressed ? await this.#moveWindow(offset) : this.bytes); end > 0; ) {
+    for (let end = Math.min(offset, this.#isCompressed ? await this.#moveWindow(offset) : this.bytes); end > 0;) {
       const start = Math.max(0, end - buffer.length);
       const bytes = await this.#read(buffer, start, end);
       const first = start === 0 ? 0 : bytes.subarray(0, -1).indexOf(NEWLINE) + 1;
@@ -131,7 +131,7 @@ export class StoredFile {
   }
 
   async *#content(): AsyncGenerator<Buffer> {
-    for (let at = 0; at < this.bytes; ) {
+    for (let at = 0; at < this.bytes;) {
       const { buffer, bytesRead } = await this.#handle.read(Buffer.allocUnsafe(CHUNK_BYTES), 0, CHUNK_BYTES, at);
       if (bytesRead === 0) return;
       at += bytesRead;

@@ -1,6 +1,6 @@
 /** Properties of the decision, for every combination of the conditions of up to five voters. */
 import { CORRUPT, NOSPACE } from '@kontiki/cluster';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { TroubleKind } from '../observability/trouble.js';
 import { decide, reasonsToAvoid } from './decide.js';
@@ -202,8 +202,8 @@ it.each([
   },
 );
 
-it('for any facts: learners have no say, no standby is promoted, and a successor is a current voter', () => {
-  fc.assert(
+it('for any facts: learners have no say, no standby is promoted, and a successor is a current voter', async () => {
+  await fc.assert(
     fc.property(anyFacts, (facts) => {
       const actions = decide(facts);
       const members = facts.members.filter(({ id, isLearner }) => !isLearner || id === facts.self);
@@ -223,7 +223,7 @@ it('for any facts: learners have no say, no standby is promoted, and a successor
   );
 });
 
-it('for any facts: a hand-over for priority goes upwards, from a calm leader to a voter that has proved itself', () => {
+it('for any facts: a hand-over for priority goes upwards, from a calm leader to a voter that has proved itself', async () => {
   const mostly = <T>(usual: T, other: fc.Arbitrary<T>) => fc.oneof({ arbitrary: fc.constant(usual), weight: 4 }, other);
   const priority = fc.nat(3);
   const candidate = fc.record({
@@ -234,7 +234,7 @@ it('for any facts: a hand-over for priority goes upwards, from a calm leader to 
   const members = fc.array(fc.tuple(mostly<object>(sound, anyMember), candidate), { minLength: 1, maxLength: 5 });
   const office = fc.record({ commitWaitMs: mostly(0, timeMs), movedAgoMs: mostly(LONG_MS, timeMs) });
   let count = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(members, priority, mostly([], kinds), office, (all, own, trouble, times) => {
       const plain = factsOf(
         all.map(() => 'healthy'),

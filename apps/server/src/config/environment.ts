@@ -4,8 +4,7 @@ import { addSetting, envName, flagNames, type Settings, type Warning } from '@ko
 export type Environment = Readonly<Record<string, string | undefined>>;
 
 export type FromEnvironment =
-  | { readonly settings: Settings; readonly warnings: readonly Warning[] }
-  | { readonly problem: string };
+  { readonly settings: Settings; readonly warnings: readonly Warning[] } | { readonly problem: string };
 
 const PREFIXES = ['ETCD', 'KONTIKI'] as const;
 

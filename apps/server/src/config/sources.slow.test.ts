@@ -1,5 +1,5 @@
 import type { FlagName } from '@kontiki/daemon/settings';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parse } from '../testing/parse-options.js';
 import { type CommandLineOutcome, parseCommandLine } from './parse.js';
@@ -187,8 +187,8 @@ describe('every source', () => {
         : pairs,
     );
 
-  it('results in the same options for every flag', () => {
-    fc.assert(
+  it('results in the same options for every flag', async () => {
+    await fc.assert(
       fc.property(settings, (pairs) => {
         const fromFlags = parse(pairs.map(([name, value]) => `--${name}=${value}`));
         const variable = (name: string, i: number): string =>
@@ -208,7 +208,7 @@ describe('every source', () => {
     );
   });
 
-  it('never throws and fails with a single line for any input', () => {
+  it('never throws and fails with a single line for any input', async () => {
     const piece = fc.oneof(
       fc.string({ maxLength: 12 }),
       fc.constantFrom(...Object.keys(valid), 'config-file', 'cert-file', 'experimental-memory-mlock', 'version'),
@@ -226,7 +226,7 @@ describe('every source', () => {
       fc.string({ maxLength: 40 }),
       fc.array(fc.tuple(piece, piece)).map((kv) => kv.map((p) => p.join(': ')).join('\n')),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(arg, { maxLength: 4 }), env, yaml, (argv, variables, content) => {
         for (const args of [argv, ['--config-file=c']]) {
           const outcome = parseCommandLine(args, variables, () => content);

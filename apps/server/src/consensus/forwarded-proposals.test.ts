@@ -1,6 +1,6 @@
 import type { Message, ProposeMessage, RaftStatus } from '@kontiki/raft';
 import { noopLogger } from '@kontiki/std';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { ForwardedProposals } from './forwarded-proposals.js';
 
@@ -13,8 +13,8 @@ const steps = fc.array(
   { size: 'medium' },
 );
 
-it('long entries are dropped while too many are not applied, short ones never, and a term logs that once', () => {
-  fc.assert(
+it('long entries are dropped while too many are not applied, short ones never, and a term logs that once', async () => {
+  await fc.assert(
     fc.property(steps, (all) => {
       /** The lengths of the entries of each message that raft has appended in this term, until it is applied. */
       let unapplied: number[][] = [];

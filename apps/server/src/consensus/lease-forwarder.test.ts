@@ -2,7 +2,7 @@ import { type Member, Membership } from '@kontiki/cluster';
 import { LeaseTable, Lessor } from '@kontiki/lease';
 import { ManualClock } from '@kontiki/lease/testing';
 import { Deferred } from '@kontiki/std';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { ServerError } from '../errors.js';
 import { MAX_OPEN_REQUESTS, type RemoteLeases } from './leader-leases.js';
@@ -258,7 +258,7 @@ describe('many renewals', () => {
     };
     const batches = fc.array(fc.bigInt({ min: 0n, max: 400n }), { maxLength: 300, size: 'max' });
     await fc.assert(
-      fc.asyncProperty(batches, fc.scheduler(), async (ids, scheduler) => {
+      fc.property(batches, fc.scheduler(), async (ids, scheduler) => {
         remote.renewBatch = async () => ids.map((id) => (id % 8n === 1n ? 1 : undefined));
         remote.renew = (_, id) => scheduler.schedule(renewOne(id));
         const expected = await record(async (respond) => {

@@ -1,5 +1,5 @@
 import { ManualClock } from '@kontiki/std/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { NO_FIELDS, type Waiter } from '../apply/waiter.js';
 import { ProposalWindow } from './proposal-window.js';
@@ -46,7 +46,7 @@ class NaiveWindow {
 
 it('operations are proposed in order when they fit, and those that nobody waits for count until their outcome', async () => {
   await fc.assert(
-    fc.asyncProperty(steps, async (all) => {
+    fc.property(steps, async (all) => {
       const clock = new ManualClock();
       const limits = { maxBytes: 3 * MAX_BYTES, members: () => 3, timeoutMs: TIMEOUT_MS };
       const window = new ProposalWindow({ ...limits, clock, timeoutError: () => 'timeout' });

@@ -1,12 +1,12 @@
 import { lease, rpc } from '@kontiki/proto';
 import { concat, toLatin1 } from '@kontiki/std';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { TimeToLiveEncoder } from './time-to-live.js';
 
-it('gives the bytes of the generated encoder, in chunks of any length', () => {
+it('gives the bytes of the generated encoder, in chunks of any length', async () => {
   const key = fc.uint8Array({ minLength: 1, maxLength: 300, size: 'max' });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(key), fc.integer({ min: 1, max: 400 }), fc.boolean(), (keys, chunkBytes, isField) => {
       const response = rpc.LeaseTimeToLiveResponse.fromPartial({ ID: -5n, TTL: 3, grantedTTL: 9, keys });
       const expected = isField

@@ -5,7 +5,7 @@ import { openMemoryBackend } from '@kontiki/mvcc/testing';
 import { errors, rpc } from '@kontiki/proto';
 import { fromLatin1, toLatin1 } from '@kontiki/std';
 import { ManualClock } from '@kontiki/std/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { consoleKeysHandler } from './keys.js';
 
@@ -100,7 +100,7 @@ describe('the keys for the console', () => {
   it('are in the folders that their names say', async () => {
     const key = fc.string({ unit: fc.constantFrom('a', 'b', '/', '\xff'), minLength: 1, maxLength: 6 });
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.uniqueArray(key, { maxLength: 40 }),
         fc.constantFrom('/', '//', ''),
         fc.constantFrom('', 'a', 'a/', '\xff'),

@@ -94,7 +94,7 @@ function parseRaw(text: string): Raw {
 async function dial(port: number): Promise<Socket & { seen(): string }> {
   const socket = connect(port, '127.0.0.1');
   const chunks: Buffer[] = [];
-  socket.on('data', (chunk) => chunks.push(chunk));
+  socket.on('data', (chunk: Buffer) => chunks.push(chunk));
   socket.on('error', () => {});
   cleanups.push(() => socket.destroy());
   await once(socket, 'connect');

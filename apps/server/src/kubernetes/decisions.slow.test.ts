@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { ServerOptions } from '../config/options.js';
 import { adviceOn } from './advice.js';
@@ -60,8 +60,8 @@ function settle(model: ReleaseModel): void {
 }
 
 describe('the pods of a release', () => {
-  it('keep one cluster and its quorum through kills and losses between any two steps, and reach the wanted size', () => {
-    fc.assert(
+  it('keep one cluster and its quorum through kills and losses between any two steps, and reach the wanted size', async () => {
+    await fc.assert(
       fc.property(size, events, (members, history) => {
         const model = new ReleaseModel(members);
         for (const { kind, value } of history) {

@@ -47,7 +47,7 @@ export class Pod {
       const hasMember = await volume.hasMember();
       if (hasMember) void this.#warnOfUnusedRestore();
       // A member with data starts whether or not the API server responds.
-      for (let next = hasMember ? {} : undefined; ; ) {
+      for (let next = hasMember ? {} : undefined; ;) {
         try {
           await this.#runMember(next ?? (await waitForCluster(this.#around, signal)));
           log.warn('no quorum can return: this member goes on alone, and the other pods join it anew');

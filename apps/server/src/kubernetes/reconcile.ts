@@ -46,7 +46,7 @@ export async function reconcile(
   const { options, log, names, api, others } = around;
   const { consensus, membership } = member;
   const logObstacle = createObstacleLog(log, GRACE_MS);
-  for (let ledMs = systemClock.monotonic(); ; ) {
+  for (let ledMs = systemClock.monotonic(); ;) {
     let pauseMs = BUSY_MS;
     let obstacle: string | undefined;
     let wantedVoters: readonly Seat[] | undefined;

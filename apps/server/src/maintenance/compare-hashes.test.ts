@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { compareHashes, type HashComparison, type MemberHash } from './compare-hashes.js';
 
@@ -28,7 +28,7 @@ describe('hashes of one revision', () => {
     expect(comparison).toEqual({ compared: [1n, 4n], sound: [], corrupt: [], isSplit: false });
   });
 
-  it('give the same result as a reference model', () => {
+  it('give the same result as a reference model', async () => {
     const votes = fc
       .array(fc.tuple(fc.constantFrom(7, 7, 7, 8, 9), fc.constantFrom(5, 5, 5, 6), fc.nat(5)), {
         minLength: 1,
@@ -37,7 +37,7 @@ describe('hashes of one revision', () => {
       .map((list) =>
         list.map(([hash, compacted, ahead], i) => ({ ...vote(i + 1, hash, compacted), isAhead: ahead === 5 })),
       );
-    fc.assert(
+    await fc.assert(
       fc.property(votes, fc.subarray(upTo(8)), ([own, ...others], voters) => {
         expect(compareHashes(own!, others, voters)).toEqual(counted(own!, others, voters));
       }),

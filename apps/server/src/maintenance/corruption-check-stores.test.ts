@@ -3,7 +3,7 @@ import { openMemoryBackend } from '@kontiki/mvcc/testing';
 import { noopLogger } from '@kontiki/std';
 import { systemClock } from '@kontiki/std/node';
 import { ManualClock } from '@kontiki/std/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { CorruptionCheck } from './corruption-check.js';
 import { DataComparer } from './data-comparer.js';
@@ -117,7 +117,7 @@ const steps = fc.array(fc.tuple(fc.nat(2), fc.nat(3)), { maxLength: 12 });
 
 it('reports no corruption while members lag behind each other and compact', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(change, { maxLength: 40 }), steps, async (log, schedule) => {
+    fc.property(fc.array(change, { maxLength: 40 }), steps, async (log, schedule) => {
       const { alarms, rounds } = await compared(log, schedule);
       expect(alarms).toEqual([]);
       expect(rounds).toBeGreaterThan(0);
@@ -152,7 +152,7 @@ it('reports no corruption if the others have compacted at the deletion of the la
 
 it('finds a single value that differs on one member', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(change, { maxLength: 20 }), fc.constantFrom(0, 1, 2), async (log, wrong) => {
+    fc.property(fc.array(change, { maxLength: 20 }), fc.constantFrom(0, 1, 2), async (log, wrong) => {
       const { alarms } = await compared(log, [], (members) => {
         for (const [i, { store }] of members.entries()) store.put('d', Uint8Array.of(i === wrong ? 1 : 0));
       });

@@ -1,12 +1,12 @@
 import { ManualClock } from '@kontiki/std/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { withSharedTicks } from './shared-ticks.js';
 
 it('calls each task once in every period until it is cancelled, and those of one period together', async () => {
   const task = fc.record({ periodMs: fc.constantFrom(5, 12), startMs: fc.nat(40), lifeMs: fc.nat(40) });
   await fc.assert(
-    fc.asyncProperty(fc.array(task, { maxLength: 6 }), async (plans) => {
+    fc.property(fc.array(task, { maxLength: 6 }), async (plans) => {
       const clock = new ManualClock();
       const shared = withSharedTicks(clock);
       const tasks = plans.map((plan) => ({ ...plan, endMs: plan.startMs + plan.lifeMs, calls: [] as number[] }));

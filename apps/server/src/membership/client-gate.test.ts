@@ -1,5 +1,5 @@
 import { noopLogger } from '@kontiki/std';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { ClientGate, type GateFacts, gateStateOf } from './client-gate.js';
 
@@ -24,12 +24,12 @@ it.each([
   ['has just lost its leader', 'waiting_for_leader', { ...restarted, leaderlessMs: 0 }],
   ['has data but no quorum', 'serving', { ...restarted, leaderlessMs: HOUR_MS }],
   ['has data on a failing disk', 'serving', { hasJoinedBefore: true, hasStorageTrouble: true, uptimeMs: HOUR_MS }],
-])('a member that %s is %s, whatever else holds', (_, state, given) => {
-  fc.assert(fc.property(anyFacts, (facts) => void expect(gateStateOf({ ...facts, ...given })).toBe(state)));
+])('a member that %s is %s, whatever else holds', async (_, state, given) => {
+  await fc.assert(fc.property(anyFacts, (facts) => void expect(gateStateOf({ ...facts, ...given })).toBe(state)));
 });
 
-it('a member that must enable authentication never serves', () => {
-  fc.assert(
+it('a member that must enable authentication never serves', async () => {
+  await fc.assert(
     fc.property(anyFacts, (facts) => {
       const otherwise = gateStateOf(facts);
       expect(gateStateOf({ ...facts, mustEnableAuth: true })).toBe(
@@ -39,8 +39,8 @@ it('a member that must enable authentication never serves', () => {
   );
 });
 
-it('the gate follows lasting facts until the member has caught up, and then stays open', () => {
-  fc.assert(
+it('the gate follows lasting facts until the member has caught up, and then stays open', async () => {
+  await fc.assert(
     fc.property(fc.array(anyFacts), (history) => {
       const gate = new ClientGate(noopLogger);
       let isFinal = false;
@@ -63,8 +63,8 @@ it('a member that has opened without a quorum keeps its clients during a short c
   expect(gate.isOpen).toBe(true);
 });
 
-it('evidence that others serve changes only the state of an open member that cannot serve', () => {
-  fc.assert(
+it('evidence that others serve changes only the state of an open member that cannot serve', async () => {
+  await fc.assert(
     fc.property(anyFacts, fc.boolean(), fc.boolean(), (drawn, isOutOfService, isLeader) => {
       const facts = { ...drawn, isOutOfService, isLeader };
       const without = gateStateOf(drawn);
@@ -77,8 +77,8 @@ it('evidence that others serve changes only the state of an open member that can
   );
 });
 
-it('a member that has caught up leaves its clients only while its data is unusable and others serve', () => {
-  fc.assert(
+it('a member that has caught up leaves its clients only while its data is unusable and others serve', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.tuple(anyFacts, fc.boolean(), fc.boolean())), (history) => {
       const gate = new ClientGate(noopLogger);
       let announced = gate.state;

@@ -1,7 +1,7 @@
 import { type Downgrade, NO_DOWNGRADE, parseMinorVersion } from '@kontiki/cluster';
 import { noopLogger } from '@kontiki/std';
 import { ManualClock } from '@kontiki/std/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   clusterVersionMonitor,
@@ -49,11 +49,11 @@ describe('the next cluster version', () => {
     expect(nextClusterVersion({ clusterVersion, downgrade: to(target) }, programs(members))).toBe(expected);
   });
 
-  it('never falls without a downgrade, never exceeds the version of a member, and is stable', () => {
+  it('never falls without a downgrade, never exceeds the version of a member, and is stable', async () => {
     const version = fc.tuple(fc.constantFrom(3, 4), fc.nat(9), fc.nat(9)).map((parts) => parts.join('.'));
     const minor = (text: string): number => Number(text.split('.')[1]);
     const major = (text: string): number => Number(text.split('.')[0]);
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.option(version, { nil: undefined }),
         fc.array(fc.option(version, { nil: undefined }), { minLength: 1, maxLength: 5 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { HOLDING_COSTS, Holdings } from './holdings.js';
 
@@ -12,7 +12,7 @@ const step = fc.record({
   keyBytes: fc.nat(2000),
 });
 
-it('agrees with a list of everything that is held', () => {
+it('agrees with a list of everything that is held', async () => {
   const property = fc.property(fc.array(step, { maxLength: 60, size: 'max' }), (steps) => {
     const holdings = new Holdings(MAX_LEASES);
     const releases = new Map<number, (() => void) | undefined>();
@@ -43,5 +43,5 @@ it('agrees with a list of everything that is held', () => {
       expect(holdings.localBytes).toBe(sum(model.filter((each) => each.kind !== 'lease')));
     }
   });
-  fc.assert(property);
+  await fc.assert(property);
 });

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { estimateData, NO_DATA } from './estimate.js';
 import { type Action, next, type PolicyState, type Sample } from './policy.js';
@@ -28,24 +28,24 @@ function run(...samples: Partial<Sample>[]): PolicyState & { readonly actions: r
   return { ...state!, actions };
 }
 
-it('members with equal data agree, whatever their past and their garbage', () => {
-  fc.assert(
+it('members with equal data agree, whatever their past and their garbage', async () => {
+  await fc.assert(
     fc.property(fc.array(sample(220)), sample(220), (past, now) => {
       expect(run(...past, now).name).toBe(run({ data: now.data }).name);
     }),
   );
 });
 
-it('a restart does not change a lasting state', () => {
-  fc.assert(
+it('a restart does not change a lasting state', async () => {
+  await fc.assert(
     fc.property(fc.array(sample(300)), sample(300), (past, now) => {
       expect(run(now).name).toBe(run(...past, ...lasting(now)).name);
     }),
   );
 });
 
-it('compaction alone brings updates back, and an empty store ends every refusal', () => {
-  fc.assert(
+it('compaction alone brings updates back, and an empty store ends every refusal', async () => {
+  await fc.assert(
     fc.property(fc.array(sample(300)), data, (past, stored) => {
       expect(ADMISSION.update).toContain(run(...past, ...lasting({ data: { ...stored, historyBytes: 0 } })).name);
       const empty = run(...past, ...lasting({}));
@@ -55,8 +55,8 @@ it('compaction alone brings updates back, and an empty store ends every refusal'
   );
 });
 
-it('more data never admits more', () => {
-  fc.assert(
+it('more data never admits more', async () => {
+  await fc.assert(
     fc.property(sample(300), fc.constantFrom('liveBytes', 'historyBytes'), mebibytes(50), (now, part, more) => {
       const grown = { ...now, data: { ...now.data, [part]: now.data[part] + more } };
       expect(severity(run(grown))).toBeGreaterThanOrEqual(severity(run(now)));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type MemoryShares, maxSnapshotsOf, sharesOf } from './shares.js';
 
@@ -7,8 +7,8 @@ const budgets = fc.oneof(fc.integer({ min: 128 * MIB, max: 4096 * MIB }), fc.int
 const NAMES = Object.keys(sharesOf()) as (keyof MemoryShares)[];
 
 describe('the shares of a budget', () => {
-  it('do not shrink when it grows, and are largest without one', () => {
-    fc.assert(
+  it('do not shrink when it grows, and are largest without one', async () => {
+    await fc.assert(
       fc.property(budgets, budgets, (a, b) => {
         const [small, large] = [sharesOf(Math.min(a, b)), sharesOf(Math.max(a, b))];
         for (const name of NAMES) {

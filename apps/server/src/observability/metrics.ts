@@ -1,4 +1,4 @@
-import { type IntervalHistogram, monitorEventLoopDelay } from 'node:perf_hooks';
+import { type ELDHistogram, monitorEventLoopDelay } from 'node:perf_hooks';
 import {
   expose,
   exposeProtobuf,
@@ -46,7 +46,7 @@ export function createMetrics(
   };
 
   /** Sampled from the first scrape on: it wakes the process a hundred times a second, which is most of the CPU time of an idle member. */
-  let loop: IntervalHistogram | undefined;
+  let loop: ELDHistogram | undefined;
   /** Names of the metrics that the system does not provide. They are not exposed. */
   const unavailable = new Set<string>();
   const readProcess = (): void => {

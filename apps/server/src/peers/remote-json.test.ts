@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { idOf, parseJson } from './remote-json.js';
 
@@ -13,12 +13,12 @@ it('keeps 64-bit ids exact', () => {
   for (const odd of ['7', 'x', 1.5, null, undefined, 2 ** 53, {}]) expect(idOf(odd)).toBeUndefined();
 });
 
-it('parses everything else like JSON.parse', () => {
+it('parses everything else like JSON.parse', async () => {
   const small = fc.json();
   const tricky = fc.array(
     fc.constantFrom('"', '\\\\', '\\"', '1234567890123456789', ',', ':', '0.1234567890123456789', 'e'),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.oneof(
         small,
@@ -33,8 +33,8 @@ it('parses everything else like JSON.parse', () => {
   );
 });
 
-it('parses any id between any other values', () => {
-  fc.assert(
+it('parses any id between any other values', async () => {
+  await fc.assert(
     fc.property(fc.bigInt({ min: 0n, max: 2n ** 64n - 1n }), fc.string(), fc.double({ noNaN: true }), (id, name, x) => {
       const parsed = parseJson(`{"name":${JSON.stringify(name)},"id":${id},"x":${JSON.stringify(x)}}`) as Record<
         string,

@@ -83,7 +83,7 @@ export class LargeResponse {
 
   /** Reads as many bytes as `whole` has. The response must have so many left. */
   async readWhole(whole: Uint8Array = new Uint8Array(this.byteLength)): Promise<Uint8Array | Status> {
-    for (let at = 0; at < whole.length; ) {
+    for (let at = 0; at < whole.length;) {
       const bytes = await this.read(whole.subarray(at));
       if (typeof bytes !== 'number') return bytes;
       at += bytes;

@@ -1,6 +1,6 @@
 import { kv, rpc } from '@kontiki/proto';
 import { toJson } from '@kontiki/proto/json';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { WatchJsonLength } from './watch-json-length.js';
 

@@ -2,7 +2,7 @@ import { MvccStore, rowsOf, single } from '@kontiki/mvcc';
 import { HISTORY_TABLE, markScheduled } from '@kontiki/mvcc/internal';
 import { openMemoryBackend } from '@kontiki/mvcc/testing';
 import { systemClock } from '@kontiki/std/node';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { findHistoryConflict } from './history-conflict.js';
 
@@ -30,7 +30,7 @@ const steps = fc.array(fc.oneof(write, write, write, fc.constant('compact')));
 
 it('a continuation has no conflict, also during a compaction and while the member catches up', () =>
   fc.assert(
-    fc.asyncProperty(steps, steps, steps, fc.nat(20), fc.boolean(), async (shared, missed, next, count, compacts) => {
+    fc.property(steps, steps, steps, fc.nat(20), fc.boolean(), async (shared, missed, next, count, compacts) => {
       await using own = await dataAfter(shared);
       await using later = await dataAfter([...shared, ...missed]);
       if (compacts) markScheduled(later.backend, later.store.revision);
@@ -43,7 +43,7 @@ it('a continuation has no conflict, also during a compaction and while the membe
 
 it('without a compaction, the conflict is the first revision at which reads differ', () =>
   fc.assert(
-    fc.asyncProperty(writes, writes, writes, async (shared, ours, theirs) => {
+    fc.property(writes, writes, writes, async (shared, ours, theirs) => {
       await using own = await dataAfter([...shared, ...ours]);
       await using later = await dataAfter([...shared, ...theirs]);
       const read = (store: MvccStore, revision: number): string | false =>

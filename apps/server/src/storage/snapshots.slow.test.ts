@@ -10,7 +10,7 @@ import type { SnapshotMessage, SnapshotMeta } from '@kontiki/raft';
 import { type FileSystem, noopGauge, noopHistogram, noopLogger, SeededRandom } from '@kontiki/std';
 import { nodeFileSystem } from '@kontiki/std/node';
 import { ManualClock } from '@kontiki/std/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
 import type { PeerSnapshot } from './outgoing-snapshots.js';
 import { streamSnapshot } from './snapshot-stream.js';
@@ -138,32 +138,28 @@ describe('a snapshot', () => {
 
   it('brings another member the state of the moment it was captured, whatever is written afterwards', async () => {
     await fc.assert(
-      fc.asyncProperty(
-        fc.array(record, { maxLength: 60 }),
-        fc.array(record, { maxLength: 10 }),
-        async (before, after) => {
-          const [from, to] = [await Host.start(), await Host.start()];
-          write(from.slot, before);
-          new MetaTable(from.slot).saveApplied({ index: 40, term: 3 });
-          const expected = await contents(from.slot, ['confState', 'storageVersion']);
-          const captured = from.snapshots.capture(meta(40));
-          write(from.slot, after);
-          const sent = await from.snapshots.open(await captured);
-          const bytes = await bytesOf(sent);
-          expect(bytes).toHaveLength(sent.sizeBytes);
-          await to.snapshots.receive(messageOf(meta(40)), inPieces(bytes), sent.sha256);
-          const { backend, removeBefore } = await to.snapshots.openReceived(40);
-          expect(await contents(backend, ['confState', 'storageVersion'])).toEqual(expected);
-          const table = new MetaTable(backend);
-          expect(table.applied()).toEqual({ index: 40, term: 3 });
-          expect(table.confState()).toEqual({ voters: [1n, 2n], learners: [3n] });
-          const old = to.slot.swap(backend);
-          await old.close();
-          await removeBefore();
-          expect(to.names()).toEqual(['kontiki-db-0000000000000028']);
-          await Promise.all([from.slot.close(), to.slot.close()]);
-        },
-      ),
+      fc.property(fc.array(record, { maxLength: 60 }), fc.array(record, { maxLength: 10 }), async (before, after) => {
+        const [from, to] = [await Host.start(), await Host.start()];
+        write(from.slot, before);
+        new MetaTable(from.slot).saveApplied({ index: 40, term: 3 });
+        const expected = await contents(from.slot, ['confState', 'storageVersion']);
+        const captured = from.snapshots.capture(meta(40));
+        write(from.slot, after);
+        const sent = await from.snapshots.open(await captured);
+        const bytes = await bytesOf(sent);
+        expect(bytes).toHaveLength(sent.sizeBytes);
+        await to.snapshots.receive(messageOf(meta(40)), inPieces(bytes), sent.sha256);
+        const { backend, removeBefore } = await to.snapshots.openReceived(40);
+        expect(await contents(backend, ['confState', 'storageVersion'])).toEqual(expected);
+        const table = new MetaTable(backend);
+        expect(table.applied()).toEqual({ index: 40, term: 3 });
+        expect(table.confState()).toEqual({ voters: [1n, 2n], learners: [3n] });
+        const old = to.slot.swap(backend);
+        await old.close();
+        await removeBefore();
+        expect(to.names()).toEqual(['kontiki-db-0000000000000028']);
+        await Promise.all([from.slot.close(), to.slot.close()]);
+      }),
       { numRuns: 15 },
     );
   });

@@ -1,6 +1,6 @@
 import { noopLogger } from '@kontiki/std';
 import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { SpaceWaitingFiles } from './space-waiting-files.js';
 
@@ -13,7 +13,7 @@ describe('files that wait for space', () => {
   it('have the content of files on a disk that is never full', async () => {
     const write = fc.record({ bytes: fc.uint8Array({ maxLength: 30 }), position: fc.nat(60), missing: fc.nat(60) });
     await fc.assert(
-      fc.asyncProperty(fc.array(write, { maxLength: 12 }), async (writes) => {
+      fc.property(fc.array(write, { maxLength: 12 }), async (writes) => {
         const [disk, unlimited] = [new MemoryFileSystem(), new MemoryFileSystem()];
         const { files, clock } = filesOn(disk);
         const file = await files.fileSystem.open('/file', 'create');

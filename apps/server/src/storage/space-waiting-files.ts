@@ -109,7 +109,7 @@ export class SpaceWaitingFiles {
       this.#onFull();
     }
     try {
-      for (let last = error; ; ) {
+      for (let last = error; ;) {
         await pause(clock, RETRY_MS, this.#stopping.signal).catch(() => {
           throw last;
         });

@@ -5,7 +5,7 @@ import { InternalRaftRequestTag } from '@kontiki/proto/tags';
 import type { Entry } from '@kontiki/raft';
 import { SeededRandom } from '@kontiki/std';
 import { ManualClock } from '@kontiki/std/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fieldsOf } from '../testing/protobuf-fields.js';
 import { contextField, contextOf } from './entry-context.js';
@@ -41,9 +41,9 @@ describe('the header traceparent', () => {
 });
 
 describe('the entry of a traced request', () => {
-  it('names its span, whatever the request and its header are; others do not', () => {
+  it('names its span, whatever the request and its header are; others do not', async () => {
     const bytes = fc.uint8Array({ maxLength: 600 });
-    fc.assert(
+    await fc.assert(
       fc.property(bytes, bytes, fc.uint8Array({ maxLength: 400 }), (key, value, header) => {
         const request = rpc.PutRequest.encode(rpc.PutRequest.create({ key, value })).finish();
         const traced = Buffer.concat([request, contextField(context)]);

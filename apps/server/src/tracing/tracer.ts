@@ -76,7 +76,7 @@ export class Tracer implements Omit<Tracing, 'close'> {
     entries: readonly Entry[],
     applied: (readonly Applied<Outcome>[])[] = [],
   ): ReturnType<AsyncStateMachine<Outcome>['apply']> {
-    for (let next = 0; next < entries.length; ) {
+    for (let next = 0; next < entries.length;) {
       const parent = this.#contextOf(entries[next]!);
       let end = next + 1;
       while (parent === undefined && end < entries.length && this.#contextOf(entries[end]!) === undefined) end++;

@@ -14,7 +14,7 @@ import {
   type MemberSettings,
   ok,
 } from '@kontiki-tools/harness';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { chooseFrom, DISPUTED_FIELDS, encode, type Message } from './mixed-writes/encodings.js';
 import { stateOf } from './mixed-writes/member-state.js';
@@ -80,7 +80,7 @@ for (const { name, settings } of OTHERS) {
         isToOwn: fc.boolean(),
         choices: fc.array(fc.nat(999), { maxLength: 40 }),
       });
-      const history = fc.asyncProperty(fc.array(step, { minLength: 25, maxLength: 25 }), async (steps) => {
+      const history = fc.property(fc.array(step, { minLength: 25, maxLength: 25 }), async (steps) => {
         await ok(own.client.maintenance.alarm({ action: 2, memberID: BigInt(ALARM_OWNER), alarm: 1 }));
         for (const key of 'abcd') await ok(own.client.kv.put({ key: bytes(key), value: bytes('v') }));
         let hasAlarm = false;

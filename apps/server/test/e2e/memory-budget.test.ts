@@ -22,7 +22,7 @@ it('a member with the smallest budget serves a range that is larger than its mem
   expect(responses).toMatchObject([{ response: { value: { count: keys } } }]);
 
   let read = 0;
-  for (let key = all.key, more = true; more; ) {
+  for (let key = all.key, more = true; more;) {
     const page = await ok(client.kv.range({ ...all, key, limit: 16 }));
     read += page.kvs.length;
     key = Buffer.concat([page.kvs.at(-1)!.key, bytes('\0')]);

@@ -8,7 +8,7 @@ import { openMemoryBackend } from '@kontiki/mvcc/testing';
 import { rpc } from '@kontiki/proto';
 import { noopCounter, noopHistogram, noopLogger } from '@kontiki/std';
 import { ManualClock } from '@kontiki/std/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { createAuthorizer } from '../../src/admission/authorization.js';
 import { NO_FIELDS, type Waiter } from '../../src/apply/waiter.js';
@@ -239,7 +239,7 @@ async function run({ granted, isEnabled, signsTokens, isAudited, steps }: Scenar
 it('fast paths admit the same calls as the general path, while users, roles, tokens and leases change', async () => {
   let fastCalls = 0;
   await fc.assert(
-    fc.asyncProperty(scenarios, async (scenario) => {
+    fc.property(scenarios, async (scenario) => {
       const fast = await run(scenario, true);
       expect(fast.effects).toEqual((await run(scenario, false)).effects);
       fastCalls += fast.fastCalls;

@@ -1,7 +1,7 @@
 /** The choice of the identity, in a model of members that lag, and that change between this and an earlier release. */
 import { identityToPropose, Membership } from '@kontiki/cluster';
 import type { membership } from '@kontiki/proto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { applyPublish } from '../../src/apply/cluster.js';
 import type { State } from '../../src/apply/state.js';
@@ -68,9 +68,9 @@ class Cluster {
   }
 }
 
-it('members never have different identities, and all have one after the last upgrade', () => {
+it('members never have different identities, and all have one after the last upgrade', async () => {
   const action = fc.constantFrom('publish', 'apply', 'catchUp', 'changeRelease', 'drop', 'elect', 'acquire');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(action, fc.nat(2)), { maxLength: 60, size: 'max' }), (steps) => {
       const cluster = new Cluster();
       const identities = () => [...new Set(cluster.members.map(({ table }) => table.identity))];

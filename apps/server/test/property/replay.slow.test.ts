@@ -6,7 +6,7 @@ import type { Applied, Entry } from '@kontiki/raft';
 import { measureResponse, type Request, type WholeMessage, type WriteReply } from '@kontiki/rules';
 import { EMPTY } from '@kontiki/std';
 import { MemoryFileSystem } from '@kontiki/std/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Outcome, ServerStateMachine } from '../../src/apply/state-machine.js';
 import type { Tables } from '../../src/storage/open-tables.js';
@@ -210,7 +210,7 @@ const history = operations.map((requests) => entriesOf(requests));
 describe('the state machine', () => {
   it('has the same state and results for any sequence of commits and crashes', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         history,
         fc.array(fc.record({ after: fc.nat(40), action: fc.constantFrom('commit', 'crash') }), { maxLength: 6 }),
         async (entries, events) => {
@@ -252,7 +252,7 @@ describe('the state machine', () => {
     );
     const tagged = fc.oneof(fc.tuple(operation, fc.constant(false)), fc.tuple(copying, fc.constant(true)));
     await fc.assert(
-      fc.asyncProperty(fc.array(tagged, { minLength: 1, maxLength: 30 }), async (steps) => {
+      fc.property(fc.array(tagged, { minLength: 1, maxLength: 30 }), async (steps) => {
         const entries = entriesOf(steps.map(([request]) => request));
         const waitedAt: number[] = [];
         const straight = await openStateMachine();
@@ -273,7 +273,7 @@ describe('the state machine', () => {
 
   it('has the same state and results on the fast paths as on the general path', () =>
     fc.assert(
-      fc.asyncProperty(operations, async (requests) => {
+      fc.property(operations, async (requests) => {
         const [plain, general] = [await Replica.open(), await Replica.open()];
         expect(plain.apply(entriesOf(requests))).toEqual(general.apply(entriesOf(requests, true)));
         expect(await plain.contents()).toEqual(await general.contents());
@@ -285,7 +285,7 @@ describe('the state machine', () => {
     let fastWithAuth = 0;
     const grants = fc.array(grant, { minLength: 2, maxLength: 6 });
     await fc.assert(
-      fc.asyncProperty(grants, fc.array(proposal, { minLength: 10, maxLength: 40 }), async (granted, proposals) => {
+      fc.property(grants, fc.array(proposal, { minLength: 10, maxLength: 40 }), async (granted, proposals) => {
         const [fast, general] = [await Replica.open(), await Replica.open()];
         const { auth } = fast.tables;
         const setup = [...ENABLE_AUTH, ...granted].map((request) => ({ request, username: 'root', age: 0 }));

@@ -1,6 +1,6 @@
 import { systemClock } from '@kontiki/std/node';
 import { ManualClock } from '@kontiki/std/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { SimpleTokens } from './simple-tokens.js';
 

@@ -103,7 +103,7 @@ export class ReconnectingStream {
   async #run(): Promise<void> {
     this.#isLooping = true;
     const { random, backoff } = this.#calls.options;
-    for (let failures = 0; this.#callbacks.isNeeded(); ) {
+    for (let failures = 0; this.#callbacks.isNeeded();) {
       const end = await this.#runOnce();
       if (end === undefined) {
         failures = 0;

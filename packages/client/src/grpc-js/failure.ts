@@ -44,5 +44,5 @@ export function connectionErrorOf(details: string): NodeJS.ErrnoException {
     return Object.assign(new Error('in another protocol, such as HTTP/1'), { code: 'GRPC_NO_SERVER' });
   }
   const code = /\bconnect (E[A-Z]+)/.exec(details)?.[1] ?? CODES.find(([text]) => text.test(details))?.[1];
-  return Object.assign(new Error(details), { code });
+  return Object.assign(new Error(details), code === undefined ? {} : { code });
 }

@@ -74,8 +74,7 @@ export interface UpdateOptions extends TtlOptions {
 }
 
 export type CreateResult<V = string, K extends Key = string> =
-  | { readonly ok: true; readonly revision: number }
-  | { readonly ok: false; readonly current: KeyValue<V, K> };
+  { readonly ok: true; readonly revision: number } | { readonly ok: false; readonly current: KeyValue<V, K> };
 
 export type UpdateResult<V = string, K extends Key = string> =
   | { readonly ok: true; readonly revision: number }

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { EndpointBalancer } from './endpoint-balancer.js';
 
@@ -26,9 +26,9 @@ describe('endpoints', () => {
     expect(turns.pick(500)).toBe('a');
   });
 
-  it('are never chosen during their backoff while another one is available', () => {
+  it('are never chosen during their backoff while another one is available', async () => {
     const event = fc.tuple(fc.constantFrom('failed', 'succeeded', 'picked', 'replaced'), fc.nat(3), fc.nat(400));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(event, { maxLength: 40 }), (events) => {
         let names = ['a', 'b', 'c', 'd'];
         const turns = among(names);

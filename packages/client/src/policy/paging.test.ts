@@ -1,5 +1,5 @@
 import { compare } from '@kontiki/std';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { WireRange } from '../values/key.js';
 import type { Sort } from '../wire/range-request.js';
@@ -43,8 +43,8 @@ describe('a list in pages', () => {
   const sort = fc.tuple(fc.constantFrom('key', 'mod', 'create'), fc.constantFrom('asc', 'desc')) as fc.Arbitrary<Sort>;
   const limit = fc.option(fc.integer({ min: 1, max: 40 }), { nil: undefined });
 
-  it('contains every key once, in order, up to the limit', () => {
-    fc.assert(
+  it('contains every key once, in order, up to the limit', async () => {
+    await fc.assert(
       fc.property(store, sort, limit, fc.integer({ min: 1, max: 7 }), fc.nat(9), (all, by, most, pageSize, whim) => {
         const paging = new Paging(ALL, { sort: by, limit: most }, pageSize);
         const got: Stored[] = [];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { RenewalSchedule } from './renewal-schedule.js';
 
@@ -70,10 +70,10 @@ describe('lease renewals', () => {
   /** It lasts: leases end only when it is bad for long. */
   const climate = fc.array(fc.tuple(weather, fc.integer({ min: 1, max: 12 })), { maxLength: 5 });
 
-  it('never considers a lease valid after the server let it expire', () => {
+  it('never considers a lease valid after the server let it expire', async () => {
     const weathersOf = (spells: readonly (readonly [Weather, number])[]): readonly Weather[] =>
       spells.flatMap(([each, seconds]) => Array.from({ length: seconds }, () => each));
-    fc.assert(
+    await fc.assert(
       fc.property(climate, (spells) => !live(weathersOf(spells)).deluded),
       { numRuns: 100 },
     );

@@ -1,5 +1,5 @@
 import { errors } from '@kontiki/proto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decideRetry, type Failure, outcomeOf } from './retry.js';
 
@@ -48,8 +48,8 @@ describe('a failed call', () => {
     expect(decideRetry(of('Stopped', true), write, backoff, 0.5)).toEqual({ kind: 'again', delayMs: 0 });
   });
 
-  it('is never retried if it is a write that may have been applied', () => {
-    fc.assert(
+  it('is never retried if it is a write that may have been applied', async () => {
+    await fc.assert(
       fc.property(failure, fc.double({ min: 0, max: 0.999, noNaN: true }), (failed, chance) => {
         const decision = decideRetry(failed, write, backoff, chance);
         if (outcomeOf(failed) === 'lost') expect(decision).toEqual({ kind: 'over', code: 'MAYBE_APPLIED' });
@@ -58,8 +58,8 @@ describe('a failed call', () => {
     );
   });
 
-  it('respects its timeout and maximum attempts, and tries every server before a delay', () => {
-    fc.assert(
+  it('respects its timeout and maximum attempts, and tries every server before a delay', async () => {
+    await fc.assert(
       fc.property(failure, fc.integer({ min: 1, max: 5 }), fc.nat(10_000), (failed, endpoints, timeoutMs) => {
         let leftMs = timeoutMs;
         for (let attempts = 1; ; attempts++) {

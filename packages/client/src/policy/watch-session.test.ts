@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { WatchHead } from '../wire/watch-response.js';
 import { WatchSession } from './watch-session.js';
@@ -260,8 +260,8 @@ const COMPACTED: Step[] = [
 ];
 
 describe('watches on a stream that is closed repeatedly', () => {
-  it.each([false, true])('receive each event once (the server chooses ids: %s)', (choosesIds) => {
-    fc.assert(
+  it.each([false, true])('receive each event once (the server chooses ids: %s)', async (choosesIds) => {
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 60 }), (steps) => play(steps, choosesIds)),
       { numRuns: 500, examples: [[OVERTAKEN], [COMPACTED]] },
     );

@@ -38,7 +38,7 @@ export async function listParticipants(
 /** Marks those of the keys that still exist without a mark. Other participants do the same concurrently. */
 export async function markComplete(space: Namespace, present: Participants, signal: AbortSignal): Promise<void> {
   const keys = [...present.keys()].filter((key) => present.get(key)!.value === '');
-  for (let left = keys, size = MAX_KEYS_PER_TXN; left.length > 0; ) {
+  for (let left = keys, size = MAX_KEYS_PER_TXN; left.length > 0;) {
     const chunk = left.slice(0, size);
     const txn = space
       .txn()

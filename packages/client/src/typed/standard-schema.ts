@@ -16,8 +16,7 @@ export interface StandardSchema<In = unknown, Out = In> {
 
 /** The output, or what is invalid. */
 export type StandardResult<Out> =
-  | { readonly value: Out; readonly issues?: undefined }
-  | { readonly issues: readonly StandardIssue[] };
+  { readonly value: Out; readonly issues?: undefined } | { readonly issues: readonly StandardIssue[] };
 
 /** A validation error with its path. */
 export interface StandardIssue {

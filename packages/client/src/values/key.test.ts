@@ -1,5 +1,5 @@
 import { compare, concat } from '@kontiki/std';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { KeyPrefix, type Range } from './key.js';
 
@@ -17,8 +17,8 @@ function isMeant(key: Uint8Array, asked: Range): boolean {
   return asked.end === undefined || compare(key, asked.end as Uint8Array) < 0;
 }
 
-it('a range on the wire contains exactly the requested keys of the namespace', () => {
-  fc.assert(
+it('a range on the wire contains exactly the requested keys of the namespace', async () => {
+  await fc.assert(
     fc.property(bytes, range, bytes, bytes, (prefix, asked, own, foreign) => {
       const { key: start, end = start } = new KeyPrefix(prefix, 'bytes').span(asked);
       // As etcd reads it: a zero byte is no end.

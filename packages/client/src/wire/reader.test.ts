@@ -1,5 +1,5 @@
 import { BinaryReader, rpc } from '@kontiki/proto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { bytes, type Codec, json, text } from '../typed/codec.js';
 import { KeyPrefix } from '../values/key.js';
@@ -19,8 +19,8 @@ const header = fc.record({ clusterId: fc.constant(7n), memberId: fc.constant(8n)
 const plain = new Reader(new KeyPrefix('', 'bytes'), bytes, 'throw');
 
 describe('responses', () => {
-  it('are decoded like by the generated code', () => {
-    fc.assert(
+  it('are decoded like by the generated code', async () => {
+    await fc.assert(
       fc.property(header, fc.array(kv, { maxLength: 4 }), fc.boolean(), count, (head, kvs, more, total) => {
         const message = rpc.RangeResponse.encode({ header: head, kvs, more, count: total }).finish();
         const { revision, ...page } = plain.range(new BinaryReader(message), message.length);
@@ -32,9 +32,9 @@ describe('responses', () => {
     );
   });
 
-  it('of watches, too, with one batch per revision', () => {
+  it('of watches, too, with one batch per revision', async () => {
     const event = fc.record({ type: fc.constantFrom(0 as const, 1 as const), kv, prevKv: fc.constant(undefined) });
-    fc.assert(
+    await fc.assert(
       fc.property(header, fc.array(event, { maxLength: 6 }), (head, events) => {
         const message = rpc.WatchResponse.encode(
           rpc.WatchResponse.create({ header: head, watchId: 5n, events, fragment: true }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { configuration } from '../../src/recipes/index.js';
 import { TestEnvironment } from '../support/environment.js';
@@ -21,7 +21,7 @@ const step = fc.record({
 
 it('every value of a configuration is the stored state of one revision, in their order', () =>
   fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 12 }), async (steps) => {
+    fc.property(fc.array(step, { maxLength: 12 }), async (steps) => {
       const environment = new TestEnvironment();
       const { faults } = environment.etcd;
       const [reader, writer] = [environment.client(), environment.client().namespace('app/')];

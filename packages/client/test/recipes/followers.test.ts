@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { type Client, createClient, isEtcdError, json, type RangeCache } from '../../src/index.js';
 import { configuration, discover } from '../../src/recipes/index.js';
@@ -108,7 +108,7 @@ function stateOf<V>(copy: RangeCache<V>, numberOf: (value: V) => unknown): State
 
 it('each copy shows the state of its revision, and the latest one after a repair', () =>
   fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 12 }), async (steps) => {
+    fc.property(fc.array(step, { maxLength: 12 }), async (steps) => {
       await using scene = new Scene();
       await scene.start();
       const { app, states } = scene;
@@ -138,7 +138,7 @@ it('each copy shows the state of its revision, and the latest one after a repair
 
 it('a consumer that stops between any two events and resumes after watch.revision loses none', () =>
   fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(
         step.filter(({ fault }) => fault !== 'compact'),
         { maxLength: 12 },
@@ -155,7 +155,7 @@ it('a consumer that stops between any two events and resumes after watch.revisio
           const first = stored;
           try {
             await watch.ready();
-            for (const events = watch[Symbol.asyncIterator](); count-- > 0; ) {
+            for (const events = watch[Symbol.asyncIterator](); count-- > 0;) {
               const { revision, key } = (await events.next()).value;
               expect(revision).toBeGreaterThan(first);
               handled.push(`${revision} ${key}`);

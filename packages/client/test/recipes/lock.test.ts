@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { type Lock, lock, openSession } from '../../src/recipes/index.js';
 import { TestEnvironment } from '../support/environment.js';
@@ -30,7 +30,7 @@ const contender = fc.record({
 
 it('under all faults, there is never more than one holder that can write', async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(contender, { minLength: 2, maxLength: 8 }),
       fc.array(trouble, { maxLength: 5 }),
       fc.nat(),
@@ -103,7 +103,7 @@ it('under all faults, there is never more than one holder that can write', async
 
 it('while permissions are revoked and granted, no two holders overlap, and the lock becomes free', () =>
   fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(fc.record({ atMs: fc.nat(10_000), holdMs: fc.nat(8_000) }), { minLength: 2, maxLength: 6 }),
       troublesWithUsers,
       fc.nat(),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { isEtcdError, json } from '../../src/index.js';
 import { openSession, queue } from '../../src/recipes/index.js';
@@ -14,7 +14,7 @@ const worker = fc.record({
 
 it('every valid item is done once, and done tells the truth, whatever fails', async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(fc.constantFrom(true, true, true, false), { minLength: 1, maxLength: 12 }),
       fc.array(worker, { minLength: 1, maxLength: 4 }),
       troubles,

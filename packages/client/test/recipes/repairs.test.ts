@@ -148,7 +148,7 @@ it('a rejected password is sent rarely, and a new one at the next retry', async 
   etcd.faults.endStreams();
   await clock.advance(3_600_000);
   expect(logins).toBeLessThan(reads / 5);
-  for (const before = logins; logins === before; ) await clock.advance(1_000);
+  for (const before = logins; logins === before;) await clock.advance(1_000);
   expect(config.isCurrent).toBe(false);
   password = 'new';
   await pass();

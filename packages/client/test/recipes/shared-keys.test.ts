@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { barrier, lock, openSession, rateLimiter } from '../../src/recipes/index.js';
 import { TroubledCluster, troubles } from './troubles.js';
@@ -8,7 +8,7 @@ const processes = fc.array(fc.record({ atMs: fc.nat(5_000), forMs: fc.nat(8_000)
 
 it('a rate limiter gives at most its limit for each window, and works again after any faults', async () => {
   await fc.assert(
-    fc.asyncProperty(processes, troubles, fc.nat(10_000), fc.nat(), async (callers, planned, invalidAtMs, seed) => {
+    fc.property(processes, troubles, fc.nat(10_000), fc.nat(), async (callers, planned, invalidAtMs, seed) => {
       const cluster = await TroubledCluster.start(seed);
       const rate = { limit: 3, per: '1s' } as const;
       const times: number[] = [];
@@ -35,7 +35,7 @@ it('a rate limiter gives at most its limit for each window, and works again afte
 
 it('a barrier is closed for as long as the lease of a caller whose hold has succeeded', async () => {
   await fc.assert(
-    fc.asyncProperty(processes, troubles, fc.nat(), async (holders, planned, seed) => {
+    fc.property(processes, troubles, fc.nat(), async (holders, planned, seed) => {
       const cluster = await TroubledCluster.start(seed);
       const root = cluster.as('root');
       const hold = async ({ atMs, forMs }: (typeof holders)[0]): Promise<void> => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { isEtcdError, json } from '../../src/index.js';
 import { type Isolation, stm, type Tx } from '../../src/recipes/index.js';
@@ -15,7 +15,7 @@ it('concurrent transactions preserve the total amount of money', async () => {
   const level = fc.constantFrom<Isolation>('serializable-snapshot', 'serializable', 'repeatable-reads');
   const losses = fc.array(fc.nat(30), { maxLength: 3 });
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(transfer, { minLength: 2, maxLength: 12 }),
       level,
       losses,

@@ -1,6 +1,6 @@
 /* Faults for the property tests of recipes, on a cluster with authentication. */
 import { SeededRandom } from '@kontiki/std';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type Client, createClient, isEtcdError } from '../../src/index.js';
 import { TestEnvironment } from '../support/environment.js';
 

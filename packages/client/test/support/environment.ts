@@ -41,7 +41,7 @@ export class TestEnvironment {
     };
     promise.then(settled, settled);
     await this.clock.advance(0);
-    for (const start = this.clock.monotonic(); !isSettled; ) {
+    for (const start = this.clock.monotonic(); !isSettled;) {
       const passedMs = this.clock.monotonic() - start;
       if (passedMs > limitMs) throw new RangeError(`the promise is not settled after ${limitMs} ms`);
       await this.clock.advance(Math.max(1, passedMs / 4));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseInteger } from './integer.js';
 
@@ -28,8 +28,8 @@ describe('whole numbers', () => {
     },
   );
 
-  it('must be inside their range, including both ends', () => {
-    fc.assert(
+  it('must be inside their range, including both ends', async () => {
+    await fc.assert(
       fc.property(fc.integer(), fc.integer(), fc.integer(), (value, a, b) => {
         const [min, max] = a < b ? [a, b] : [b, a];
         const inside = value >= min && value <= max;

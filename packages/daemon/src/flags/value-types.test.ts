@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { size } from './value-types.js';
 
 describe('a size', () => {
-  it('is read back as it was formatted', () => {
-    fc.assert(
+  it('is read back as it was formatted', async () => {
+    await fc.assert(
       fc.property(fc.maxSafeNat(), (bytes) => {
         expect(size.parse(size.format(bytes))).toEqual({ value: bytes });
       }),

@@ -198,7 +198,7 @@ export abstract class GrpcJsCall implements CallInfo {
     const whole = Buffer.allocUnsafeSlow(byteLength);
     connection.addQueued(byteLength);
     try {
-      for (let at = 0; at < byteLength && this.isOpen; ) at += await source.read(whole.subarray(at, at + READ_BYTES));
+      for (let at = 0; at < byteLength && this.isOpen;) at += await source.read(whole.subarray(at, at + READ_BYTES));
     } finally {
       connection.addQueued(-byteLength);
     }

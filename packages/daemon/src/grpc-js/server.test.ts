@@ -128,8 +128,8 @@ it('counts the memory of tiny responses, and sends them in order before the stat
 
 it('pings a silent client within each minute if Node cannot space its TCP keep-alive probes', async () => {
   const { setKeepAlive } = Socket.prototype;
-  Socket.prototype.setKeepAlive = function (this: Socket, enable?: boolean, idleMs?: number): Socket {
-    return setKeepAlive.call(this, enable, idleMs);
+  Socket.prototype.setKeepAlive = function (this: Socket, enable?: unknown, idleMs?: number): Socket {
+    return setKeepAlive.call(this, enable as boolean, idleMs);
   };
   onTestFinished(() => {
     Socket.prototype.setKeepAlive = setKeepAlive;

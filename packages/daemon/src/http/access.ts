@@ -10,8 +10,7 @@ export interface AccessRules {
 
 /** Either the final response, or headers for the response of the handler. */
 export type AccessDecision =
-  | { readonly response: HttpResponse }
-  | { readonly headers: Readonly<Record<string, string>> };
+  { readonly response: HttpResponse } | { readonly headers: Readonly<Record<string, string>> };
 
 export interface AccessRequest extends Pick<HttpRequest, 'method' | 'headers'> {
   /** With TLS the client has verified the host name, so `Host` is not checked. */

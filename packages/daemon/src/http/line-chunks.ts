@@ -22,7 +22,7 @@ export function splitLines(bytes: Uint8Array): Uint8Array[] {
   // The search of a Buffer is many times faster.
   const text = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
   const lines: Uint8Array[] = [];
-  for (let start = 0; start < text.length; ) {
+  for (let start = 0; start < text.length;) {
     const end = text.indexOf(LINE_END, start) + 1 || text.length;
     lines.push(text.subarray(start, end));
     start = end;

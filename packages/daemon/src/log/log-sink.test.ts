@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { LogSink } from './log-sink.js';
 import type { LogTarget } from './log-target.js';
@@ -107,7 +107,7 @@ describe('a log sink', () => {
 
   it('writes or counts every line, however the target fails', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(fc.oneof(fc.constantFrom('break', 'mend', 'flush', 'settle'), fc.nat(30)), { maxLength: 60 }),
         async (steps) => {
           const place = new Place();

@@ -38,7 +38,7 @@ export class FdTarget implements LogTarget {
   }
 
   async append(chunk: Uint8Array): Promise<void> {
-    for (let at = 0; at < chunk.length; ) {
+    for (let at = 0; at < chunk.length;) {
       try {
         at += await writeSome(this.#fd, chunk, at);
       } catch (error) {
@@ -50,7 +50,7 @@ export class FdTarget implements LogTarget {
   }
 
   appendSync(chunk: Uint8Array): void {
-    for (let at = 0, tries = 0; at < chunk.length; ) {
+    for (let at = 0, tries = 0; at < chunk.length;) {
       try {
         at += writeSync(this.#fd, chunk, at);
       } catch (error) {

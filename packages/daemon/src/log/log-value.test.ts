@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { printableFields } from './log-value.js';
 
@@ -42,8 +42,8 @@ describe('fields of a log line', () => {
     expect(printableFields({ trap, good: 1 })).toEqual({ trap: '(not printable)', good: 1 });
   });
 
-  it('are valid JSON for every input', () => {
-    fc.assert(
+  it('are valid JSON for every input', async () => {
+    await fc.assert(
       fc.property(
         fc.dictionary(
           fc.string(),

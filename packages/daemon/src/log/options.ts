@@ -3,9 +3,7 @@ import { choice, type ValueType } from '../flags/value-types.js';
 export type LogLevel = 'debug' | 'info' | 'warn' | 'error' | 'panic' | 'fatal';
 
 export type LogOutput =
-  | { readonly kind: 'stdout' }
-  | { readonly kind: 'stderr' }
-  | { readonly kind: 'file'; readonly path: string };
+  { readonly kind: 'stdout' } | { readonly kind: 'stderr' } | { readonly kind: 'file'; readonly path: string };
 
 export interface LoggingOptions {
   readonly level: LogLevel;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { boundText, EXPOSITION_CONTENT_TYPE, expose } from './exposition.js';
 import { exponential, HistogramData, MetricFamily } from './metric-family.js';
@@ -104,8 +104,8 @@ describe('the text format', () => {
 });
 
 describe('buckets', () => {
-  it('have the counts of a reference model', () => {
-    fc.assert(
+  it('have the counts of a reference model', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.double({ min: -1, max: 20, noNaN: true })), fc.nat(20), (values, count) => {
         const bounds = exponential(0.001, 2, count);
         const buckets = new HistogramData(bounds);

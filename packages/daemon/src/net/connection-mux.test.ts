@@ -9,7 +9,7 @@ import { type Clock, type LogFields, type Logger, noopLogger } from '@kontiki/st
 import { systemClock } from '@kontiki/std/node';
 import { ManualClock } from '@kontiki/std/testing';
 import { freePorts, until } from '@kontiki-tools/harness';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, describe, expect, it } from 'vitest';
 import { type EndpointUrl, parseUrls } from '../flags/urls.js';
 import { HttpServer } from '../http/server.js';
@@ -131,7 +131,7 @@ async function byteByByte(port: number): Promise<number> {
       busy = byte !== undefined;
       if (byte !== undefined) far.write(Buffer.of(byte), () => setImmediate(pump));
     };
-    near.on('data', (chunk) => {
+    near.on('data', (chunk: Buffer) => {
       queue.push(...chunk);
       if (!busy) pump();
     });
@@ -176,7 +176,7 @@ describe('one port', () => {
 
   it('passes all bytes to the handler, however they are split', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.constantFrom(PREFACE, 'GET /x HTTP/1.1\r\n\r\n', 'PRI / HTTP/1.1\r\n\r\n'),
         fc.uint8Array({ maxLength: 100 }),
         fc.array(fc.nat(120), { maxLength: 5 }),
@@ -185,7 +185,7 @@ describe('one port', () => {
           const got = new Promise<readonly [string, Buffer]>((resolve) => {
             const handler = (name: string) => (socket: Socket) => {
               const chunks: Buffer[] = [];
-              socket.on('data', (chunk) => chunks.push(chunk));
+              socket.on('data', (chunk: Buffer) => chunks.push(chunk));
               socket.on('end', () => {
                 socket.end();
                 resolve([name, Buffer.concat(chunks)]);
@@ -227,7 +227,7 @@ describe('one port', () => {
     const { port } = await start(backends().protocols, {}, undefined, { clock: new ManualClock() });
     const socket = await dial(port);
     const seen: Buffer[] = [];
-    socket.on('data', (chunk) => seen.push(chunk));
+    socket.on('data', (chunk: Buffer) => seen.push(chunk));
     socket.write(Buffer.of(0x16, 0x03, 0x01, 0, 1, 0));
     await closed(socket);
     expect(Buffer.concat(seen)).toHaveLength(0);

@@ -1,12 +1,12 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { protocolOf } from './detect-protocol.js';
 
 const PREFACE = 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n';
 
 describe('the protocol of the first bytes', () => {
-  it('is known as early as possible and never changes with later bytes', () => {
-    fc.assert(
+  it('is known as early as possible and never changes with later bytes', async () => {
+    await fc.assert(
       fc.property(
         fc.oneof(
           fc.string(),

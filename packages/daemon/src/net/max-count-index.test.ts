@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { MaxCountIndex } from './max-count-index.js';
 
-it('returns a key with the highest count, as a plain map of counts does', () => {
+it('returns a key with the highest count, as a plain map of counts does', async () => {
   const step = fc.record({ key: fc.constantFrom('a', 'b', 'c', 'd'), increments: fc.boolean() });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 200, size: 'max' }), (steps) => {
       const index = new MaxCountIndex();
       const counts = new Map<string, number>();

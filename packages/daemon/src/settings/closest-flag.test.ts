@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { closestMatch } from '../flags/index.js';
 import { flagNames } from './flags.js';
@@ -15,9 +15,9 @@ it.each([
   expect(closestMatch(typed, flagNames())).toBe(meant);
 });
 
-it('finds the flag for every single typing error', () => {
+it('finds the flag for every single typing error', async () => {
   const names = flagNames().filter((name) => name.length > 6);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...names), fc.nat(), fc.constantFrom('drop', 'double', 'swap'), (name, place, slip) => {
       const at = place % (name.length - 1);
       const [a, b] = [name[at]!, name[at + 1]!];

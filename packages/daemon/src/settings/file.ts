@@ -7,8 +7,7 @@ import { resolveAliases, sizeProblem } from './yaml-limits.js';
 import { syntaxProblem } from './yaml-syntax.js';
 
 export type FromFile =
-  | { readonly settings: Settings; readonly warnings: readonly Warning[] }
-  | { readonly problem: string };
+  { readonly settings: Settings; readonly warnings: readonly Warning[] } | { readonly problem: string };
 
 /** Loaded only when a file is read, because that takes time and most servers have none. */
 let yaml: typeof import('yaml');

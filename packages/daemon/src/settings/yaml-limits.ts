@@ -27,8 +27,7 @@ export function sizeProblem(yaml: typeof import('yaml'), text: string): string |
 
 /** The node that each alias stands for; or why the document cannot be read, and the offset at which that showed. */
 export type Aliases =
-  | { readonly targets: ReadonlyMap<unknown, unknown> }
-  | { readonly problem: string; readonly offset: number };
+  { readonly targets: ReadonlyMap<unknown, unknown> } | { readonly problem: string; readonly offset: number };
 
 interface Size {
   readonly nodes: number;

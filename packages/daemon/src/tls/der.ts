@@ -25,7 +25,7 @@ export interface Element {
 /** Decodes a sequence of values. @throws Error if the bytes are malformed or truncated */
 export function readDer(bytes: Uint8Array): readonly Element[] {
   const elements: Element[] = [];
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const { element, end } = readElement(bytes, at);
     elements.push(element);
     at = end;

@@ -25,7 +25,7 @@ const SYNTAXES: Readonly<Record<string, Syntax>> = {
   '2.5.29.17': {
     name: 'subject alternative name',
     check(value) {
-      for (const names = value.enter(); names.hasMore; ) demand(isName(names.next()), 'invalid name');
+      for (const names = value.enter(); names.hasMore;) demand(isName(names.next()), 'invalid name');
     },
   },
   '2.5.29.19': {
@@ -49,7 +49,7 @@ const SYNTAXES: Readonly<Record<string, Syntax>> = {
     name: 'CRL distribution points',
     check(value) {
       for (const point of value.enter().each()) {
-        for (const names = point.optional(Field.First)?.enter(Field.First); names?.isAt(Form.Uri); ) names.next();
+        for (const names = point.optional(Field.First)?.enter(Field.First); names?.isAt(Form.Uri);) names.next();
       }
     },
   },
@@ -82,7 +82,7 @@ const SYNTAXES: Readonly<Record<string, Syntax>> = {
   '2.5.29.37': {
     name: 'extended key usage',
     check(value) {
-      for (const usages = value.enter(); usages.hasMore; ) usages.objectId();
+      for (const usages = value.enter(); usages.hasMore;) usages.objectId();
     },
   },
   '2.5.29.54': { name: 'inhibit anyPolicy', check: (value) => value.int64() },

@@ -1,5 +1,5 @@
 import { Authority } from '@kontiki-tools/harness';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { revokedSerials, serialOf } from './revocations.js';
 
@@ -23,7 +23,7 @@ describe('a revocation list', () => {
 
   it('in DER counts whatever follows it, and so does a second list', async () => {
     const [one, other] = [await authority.revocationList(['0a']), await authority.revocationList(['0b'])];
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uint8Array(), fc.constantFrom('', '\n', '\r\n'), (rest, between) => {
         expect([...revokedSerials(Buffer.concat([one, rest]))]).toEqual(['A']);
         expect([...revokedSerials(Buffer.concat([one, Buffer.from(between), other, rest]))]).toEqual(['A', 'B']);
@@ -38,7 +38,7 @@ describe('a revocation list', () => {
 
   it('is rejected if it is truncated', async () => {
     const list = await authority.revocationList(['0a', '0b', '0c']);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(list.length - 1), (length) => {
         expect(() => revokedSerials(list.subarray(0, length))).toThrow();
       }),
@@ -49,8 +49,8 @@ describe('a revocation list', () => {
     expect(() => revokedSerials(Buffer.from('0a\n0b\n'))).toThrow();
   });
 
-  it('is rejected with an error about the list if it consists of random bytes', () => {
-    fc.assert(
+  it('is rejected with an error about the list if it consists of random bytes', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         try {
           revokedSerials(bytes);

@@ -26,7 +26,7 @@ export function revokedSerials(file: Uint8Array): ReadonlySet<string> {
 /** As in etcd, what follows the first list cannot invalidate it. Further lists count too. */
 function derListsOf(file: Uint8Array): readonly Uint8Array[] {
   const lists: Uint8Array[] = [];
-  for (let at = 0; at < file.length; ) {
+  for (let at = 0; at < file.length;) {
     try {
       const list = file.subarray(at, readElement(file, at).end);
       entriesOf(list);

@@ -2,7 +2,7 @@ import { X509Certificate } from 'node:crypto';
 import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { PeerCertificate } from './certificate.js';
 import { selfSigned, selfSignedFiles } from './self-signed.js';
@@ -14,9 +14,9 @@ const YEAR_MS = 365 * 86_400_000;
 const read = (pem: string): PeerCertificate => new PeerCertificate(new X509Certificate(pem));
 
 describe('a self-signed certificate', () => {
-  it('is valid for its hosts only', () => {
+  it('is valid for its hosts only', async () => {
     const host = fc.oneof(fc.ipV4(), fc.ipV6(), fc.domain());
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uniqueArray(host, { maxLength: 4 }), (hosts) => {
         const certificate = read(selfSigned({ hosts, years: 1, nowMs: NOW }).cert);
         expect(hosts.filter((each) => !certificate.isFor(each))).toEqual([]);

@@ -1,5 +1,5 @@
 import { internal } from '@kontiki/proto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { encodeRequest } from '../log/request.js';
 import { decodeNestedRequest as tolerantly } from './nested-txn.js';
@@ -16,9 +16,9 @@ const entry = encodeRequest(
   }),
 );
 
-it('reads what the strict reader accepts in the same way', () => {
+it('reads what the strict reader accepts in the same way', async () => {
   let accepted = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(entry.length - 1), fc.nat(255), (at, byte) => {
       const bytes = entry.with(at, byte);
       let strict: unknown;

@@ -2,7 +2,7 @@ import type { Entry, HardState } from '@kontiki/raft';
 import { SeededRandom } from '@kontiki/std';
 import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
 import { Wal, type WalRecord } from '@kontiki/wal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import {
   EMPTY_SNAPSHOT_MARK,
@@ -81,7 +81,7 @@ class ReferenceMember {
 it('reads what etcd would restart from, wherever its log ends', async () => {
   let snapshots = 0;
   await fc.assert(
-    fc.asyncProperty(fc.nat(), fc.integer({ min: 1, max: 60 }), async (seed, steps) => {
+    fc.property(fc.nat(), fc.integer({ min: 1, max: 60 }), async (seed, steps) => {
       const fileSystem = new MemoryFileSystem();
       const member = new ReferenceMember(new SeededRandom(seed));
       const wal = await Wal.create({

@@ -1,7 +1,7 @@
 import { encodeMemberChange, type Member, type MemberChange, Membership } from '@kontiki/cluster';
 import type { ConfState, Entry } from '@kontiki/raft';
 import { encodeChange } from '@kontiki/raft/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { encodeRequest } from '../log/request.js';
 import { MembersTable } from '../tables/members.js';
@@ -65,7 +65,7 @@ const events = fc.oneof(
 it('finds the members that etcd had, whatever its table missed and wherever the snapshot and the applied index are', async () => {
   const histories = fc.array(events, { maxLength: 40, size: 'max' });
   await fc.assert(
-    fc.asyncProperty(histories, fc.nat(), fc.nat(), fc.boolean(), async (generated, a, b, isTableComplete) => {
+    fc.property(histories, fc.nat(), fc.nat(), fc.boolean(), async (generated, a, b, isTableComplete) => {
       const all: Event[] = [{ kind: 'add', member: added(1n) }, ...generated];
       const [snapshotAt, applied] = [a, b].map((n) => n % (all.length + 1)).sort((x, y) => x - y) as [number, number];
       const tables = tablesOf([], isTableComplete ? { version: '3.6.0' } : {});

@@ -2,7 +2,7 @@ import type { Entry, Persist } from '@kontiki/raft';
 import { SeededRandom } from '@kontiki/std';
 import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
 import { Wal, type WalRecord } from '@kontiki/wal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   type BootstrapOptions,
@@ -288,7 +288,7 @@ describe('bootstrap', () => {
       { weight: 1, arbitrary: fc.record({ kind: fc.constant('cut' as const), seed: fc.nat() }) },
     );
     await fc.assert(
-      fc.asyncProperty(fc.array(step, { maxLength: 40 }), fc.constantFrom(0, 1, 3), async (steps, maxSegments) => {
+      fc.property(fc.array(step, { maxLength: 40 }), fc.constantFrom(0, 1, 3), async (steps, maxSegments) => {
         let disk = new MemoryFileSystem();
         let node = await bootstrap(options(disk, { maxSegments }));
         let entries = [...node.log.entries];

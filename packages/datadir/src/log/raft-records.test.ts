@@ -1,6 +1,6 @@
 import { raft } from '@kontiki/proto';
 import type { ConfState, Entry } from '@kontiki/raft';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   checkRecord,
@@ -33,8 +33,8 @@ const confState: fc.Arbitrary<ConfState> = fc.record({
 const mark = fc.record({ index: count, term: count, confState });
 
 describe('the records of a raft log', () => {
-  it('come back as they were written, and pass the check', () => {
-    fc.assert(
+  it('come back as they were written, and pass the check', async () => {
+    await fc.assert(
       fc.property(entry, hardState, metadata, mark, (anEntry, aState, someMetadata, aMark) => {
         const records = [
           encodeEntry(anEntry),
@@ -65,7 +65,7 @@ describe('the records of a raft log', () => {
       }),
     ));
 
-  it('are decoded like any message, whatever the bytes of an entry are', () => {
+  it('are decoded like any message, whatever the bytes of an entry are', async () => {
     const attempt = <T>(decode: () => T): T | 'invalid' => {
       try {
         return decode();
@@ -73,7 +73,7 @@ describe('the records of a raft log', () => {
         return 'invalid';
       }
     };
-    fc.assert(
+    await fc.assert(
       fc.property(entry, fc.option(fc.nat(60)), fc.nat(255), fc.nat(3), (anEntry, at, byte, cut) => {
         const { data } = encodeEntry(anEntry);
         if (at !== null) data[at % data.length] = byte;
@@ -90,7 +90,7 @@ describe('the records of a raft log', () => {
     );
   });
 
-  it('of one kind are not taken for another when one bit of the type is wrong', () => {
+  it('of one kind are not taken for another when one bit of the type is wrong', async () => {
     // Ids are hashes: never as small as an index.
     const id = fc.bigInt(1n << 54n, (1n << 64n) - 1n);
     const record = fc.oneof(
@@ -99,7 +99,7 @@ describe('the records of a raft log', () => {
       fc.record({ nodeId: id, clusterId: u64 }).map(encodeMetadata),
       mark.map(encodeSnapshotMark),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(record, fc.nat(7), ({ type, data }, bit) => {
         const wrong = type ^ (1 << bit);
         // Type 4 is the log's own checksum record, which it checks itself.

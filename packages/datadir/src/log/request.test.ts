@@ -1,6 +1,6 @@
 import { etcdserver, internal, rpc } from '@kontiki/proto';
 import { type EncodedOperation, maxEntryBytes, type Proposer, writeOperation } from '@kontiki/proto/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodeRequest, encodeRequest } from './request.js';
 import { isV2Request } from './v2-request.js';

@@ -1,6 +1,6 @@
 import { encodeKeyValue } from '@kontiki/mvcc/internal';
 import { EMPTY } from '@kontiki/std';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { LatestVersions } from './latest-versions.js';
 
@@ -29,13 +29,13 @@ describe('LatestVersions', () => {
     expect([...latest.numbers()].length).toBe(keys.length);
   });
 
-  it('finds the newest version of each key, for every size of the table', () => {
+  it('finds the newest version of each key, for every size of the table', async () => {
     const key = fc.oneof(
       fc.nat({ max: 300 }).map((n) => `key/${n}`),
       fc.string({ maxLength: 3 }),
     );
     const slots = fc.constantFrom(64, 256, 4096);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(key, { maxLength: 500, size: 'max' }), slots, (keys, maxSlots) => {
         const latest = new LatestVersions(maxSlots);
         const found: number[] = [];

@@ -8,7 +8,7 @@ import { openMemoryBackend } from '@kontiki/mvcc/testing';
 import { kv } from '@kontiki/proto';
 import { nodeFileSystem } from '@kontiki/std/node';
 import { ManualClock } from '@kontiki/std/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { loadSnapshotFile, openSnapshotFile } from '../snapshot/snapshot-file.js';
 import { hashKv, type RecordedChanges, restoreSnapshot, snapshotStatus, verifyDirectory } from './index.js';
@@ -67,7 +67,7 @@ async function readEvents(backend: Backend, after: number): Promise<readonly Rec
 describe('a restored directory', () => {
   it('has the keys and revisions of the snapshot, and with bumpRevision a later latest revision', async () => {
     await fc.assert(
-      fc.asyncProperty(steps, fc.constantFrom(0, 1, 1000), async (history, bumpRevision) => {
+      fc.property(steps, fc.constantFrom(0, 1, 1000), async (history, bumpRevision) => {
         const { backend, model } = await makeRandomStore(history);
         await writeSnapshot(file, backend);
         await backend.close();
@@ -89,7 +89,7 @@ describe('a restored directory', () => {
 
   it('has the state after the recorded changes', async () => {
     await fc.assert(
-      fc.asyncProperty(steps, steps, fc.constantFrom(0, 1000), async (before, after, bumpRevision) => {
+      fc.property(steps, steps, fc.constantFrom(0, 1000), async (before, after, bumpRevision) => {
         const changes = after.filter(({ kind }) => kind === 'put' || kind === 'delete');
         const early = await makeRandomStore(before);
         await writeSnapshot(file, early.backend);

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, describe, expect, it } from 'vitest';
 import { hashKv, snapshotStatus } from './index.js';
 import { makeRandomStore, steps, writeSnapshot } from './testing/random-store.js';
@@ -14,7 +14,7 @@ const file = join(folder, 'snapshot.db');
 describe('a snapshot file', () => {
   it('has the revision, the number of keys and the hashes of its store', async () => {
     await fc.assert(
-      fc.asyncProperty(steps, fc.nat(), async (history, back) => {
+      fc.property(steps, fc.nat(), async (history, back) => {
         const { backend, model } = await makeRandomStore(history);
         await writeSnapshot(file, backend);
         await backend.close();

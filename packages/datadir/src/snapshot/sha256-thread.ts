@@ -63,7 +63,7 @@ export async function sha256InThread(
     }
     worker.postMessage(null);
     for (let i = 0; i < Math.min(count, SLOTS); i++) await answers.next();
-    return (await answers.next()).value[0];
+    return (await answers.next()).value![0];
   } finally {
     await worker.terminate();
     await handle?.close();

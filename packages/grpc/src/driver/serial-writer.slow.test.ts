@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import { Writable } from 'node:stream';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { BlockPool, Output } from '../frames/output.js';
 import { Budget } from '../limits/guards.js';
@@ -38,7 +38,7 @@ function setUp(tlsBuffers?: Budget) {
 
 it('the socket gets all bytes in order, whenever it accepts them', () =>
   fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.constantFrom(undefined, 0, 2 ** 22),
       fc.array(fc.record({ length: fc.constantFrom(1, 4000, 16_000, 70_000), isFull: fc.boolean() })),
       async (budgetBytes, steps) => {

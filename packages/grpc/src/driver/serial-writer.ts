@@ -89,7 +89,7 @@ export class SerialWriter {
     const socket = this.#socket;
     const hasParts = this.#chunks[this.#next]!.length < bytes;
     if (hasParts) socket.cork();
-    for (let left = bytes; left > 0; ) {
+    for (let left = bytes; left > 0;) {
       let chunk = this.#chunks[this.#next]!;
       if (chunk.length <= left) this.#next++;
       else [chunk, this.#chunks[this.#next]] = [chunk.subarray(0, left), chunk.subarray(left)];

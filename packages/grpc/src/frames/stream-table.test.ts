@@ -1,11 +1,11 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { StreamTable } from './stream-table.js';
 
-it('behaves like a map, however long some streams stay open', () => {
+it('behaves like a map, however long some streams stay open', async () => {
   // Opens a stream, or ends an open one, usually a recent one.
   const step = fc.oneof(fc.constant('open' as const), fc.record({ back: fc.nat(3) }), fc.record({ back: fc.nat(200) }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 400, size: 'max' }), (steps) => {
       const table = new StreamTable<{ readonly id: number }>();
       const twin = new Map<number, { readonly id: number }>();

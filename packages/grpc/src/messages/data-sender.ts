@@ -314,7 +314,7 @@ export class DataSender<Stream extends OutgoingStream> {
   /** The connection's window has grown, or the socket accepts data again. */
   resumeAll(): void {
     // Also if the window is empty: a stream whose data is written needs none to end.
-    for (let progress = true; progress && !this.#congested; ) {
+    for (let progress = true; progress && !this.#congested;) {
       progress = false;
       for (const stream of this.#waiting) {
         if (this.#takeTurn(stream)) progress = true;

@@ -150,7 +150,7 @@ export class QueueEncoder {
     const queue = (stream.queue ??= []);
     unencoded.bytes -= bytes;
     if (unencoded.bytes === 0) stream.unencoded = undefined;
-    for (let remaining = bytes; remaining > 0; ) {
+    for (let remaining = bytes; remaining > 0;) {
       let next = pieces.next(remaining);
       if (typeof next === 'number') {
         const block = this.#pool.acquire(next);

@@ -153,7 +153,7 @@ export class Connection implements FrameHandlerHost {
     if (!calls.hasMadeUrgentCalls) return false;
     if (!calls.hasMadeOtherCalls) return true;
     if (this.#reader.midFrame || this.#frames.midHeaderBlock) return false;
-    for (let at = 0; at < chunk.length; ) {
+    for (let at = 0; at < chunk.length;) {
       if (chunk.length - at < FRAME_HEADER_BYTES || chunk[at + 3] !== FrameType.Data) return false;
       if (calls.get(readUint32(chunk, at + 5))?.head.method?.isUrgent !== true) return false;
       at += FRAME_HEADER_BYTES + chunk.readUIntBE(at, 3);

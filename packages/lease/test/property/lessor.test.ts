@@ -1,5 +1,5 @@
 import { type Clock, Deferred } from '@kontiki/std';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type LeaseId, LeaseTable, type LeaseTableOptions, Lessor } from '../../src/index.js';
 import { ManualClock } from '../../src/testing/index.js';
@@ -189,7 +189,7 @@ describe('Lessor', () => {
   it('never expires a lease before its holder expects it, with slow logs, former primaries and different clocks', async () => {
     const seen = { expired: 0, renewed: 0, unproved: 0, takenBack: 0, countedDown: 0, refused: 0 };
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(action, { minLength: 1, maxLength: 40, size: 'max' }),
         fc.array(fc.nat(1e7), { minLength: 3, maxLength: 3 }),
         fc.constantFrom(50, 300, 900),

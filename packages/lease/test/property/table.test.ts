@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { LeaseError, LeaseTable } from '../../src/index.js';
 import { NaiveLeases } from '../../src/testing/index.js';
@@ -99,8 +99,8 @@ const commands: fc.Arbitrary<Step>[] = [
 ];
 
 describe('LeaseTable', () => {
-  it('behaves like the reference model', () => {
-    fc.assert(
+  it('behaves like the reference model', async () => {
+    await fc.assert(
       fc.property(fc.commands(commands, { size: '+2', maxCommands: 120 }), (history) =>
         fc.modelRun(
           () => ({ model: { model: new NaiveLeases(options), nowMs: 5 }, real: new LeaseTable(options) }),
@@ -111,7 +111,7 @@ describe('LeaseTable', () => {
     );
   });
 
-  it('has the same replicated state on members with different clocks', () => {
+  it('has the same replicated state on members with different clocks', async () => {
     const replicated = fc.oneof(
       fc.tuple(fc.constant('grant' as const), id, ttl),
       fc.tuple(fc.constant('revoke' as const), id),
@@ -119,7 +119,7 @@ describe('LeaseTable', () => {
       fc.tuple(fc.constant('detach' as const), key),
       fc.tuple(fc.constant('checkpoint' as const), id, fc.nat(12)),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(replicated, { maxLength: 100 }), fc.nat(1e9), (history, clockMs) => {
         const follower = new LeaseTable(options);
         const primary = new LeaseTable(options);

@@ -66,7 +66,7 @@ export function decodePage(page: number, value: Uint8Array): Header[] {
   const { buffer, byteOffset } = value;
   const view = viewOf(value);
   const headers: Header[] = [];
-  for (let at = 0; at < value.length; ) {
+  for (let at = 0; at < value.length;) {
     const bytes = new Uint8Array(buffer, byteOffset + at + PREFIX_BYTES, view.getUint32(at + 18));
     headers.push({
       ordinal: page + value[at]!,

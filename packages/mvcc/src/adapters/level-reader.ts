@@ -114,7 +114,7 @@ export class LevelReader {
    */
   async #search(main: number, end: number): Promise<number> {
     let below = 0;
-    for (let [low, high] = [0, pageOf(end) + PAGE_ORDINALS]; low < high; ) {
+    for (let [low, high] = [0, pageOf(end) + PAGE_ORDINALS]; low < high;) {
       const middle = pageOf(Math.floor((low + high) / 2));
       const checksums = this.#checksums.view(HEADERS);
       const iterator = this.#db.iterator({

@@ -273,7 +273,7 @@ export class FileVersionLog implements VersionLog {
   #segmentOf(ordinal: number): Segment | undefined {
     const segments = this.#segments;
     let found: Segment | undefined;
-    for (let low = 0, high = segments.length; low < high; ) {
+    for (let low = 0, high = segments.length; low < high;) {
       const middle = (low + high) >>> 1;
       let at = middle;
       while (at < high && segments[at]!.extents.length === 0) at++;

@@ -1,5 +1,5 @@
 import { assert } from '@kontiki/std';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { BTree } from './btree.js';
 import { type Branch, type Leaf, MAX_WIDTH, type Node } from './btree-node.js';
@@ -164,9 +164,9 @@ describe('BTree', () => {
     }
   });
 
-  it('finds keys again after they have moved, and not after they are removed', () => {
+  it('finds keys again after they have moved, and not after they are removed', async () => {
     const keys = 6_000;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(steps(2 * keys), { minLength: 2_000, maxLength: 2_000 }), fc.nat(keys), (all, gap) => {
         const tree = new BTree();
         const model = new Map<string, Entry>();
@@ -299,9 +299,9 @@ describe('BTree', () => {
       { numRuns: 50 },
     ));
 
-  it('goes on to the stale keys of other branches, and compacts them there', () => {
+  it('goes on to the stale keys of other branches, and compacts them there', async () => {
     const keys = 3 * MAX_WIDTH ** 2;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uniqueArray(fc.nat(keys - 1), { minLength: 2, maxLength: 30 }), (changed) => {
         const tree = new BTree();
         const model = new Map<string, Entry>();

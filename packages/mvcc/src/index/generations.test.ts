@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { codeOf, compactGenerations, isTombstoneCode, ordinalOf } from './generations.js';
 import { appendOlder, newestOlder, type Older } from './older-versions.js';
@@ -93,7 +93,7 @@ describe('generations of a key', () => {
           });
           let older = packed(versions.slice(0, -1), chunkLength);
           const dropped: Version[] = [];
-          for (let isComplete = false; !isComplete; ) {
+          for (let isComplete = false; !isComplete;) {
             const before = dropped.length;
             const length = older?.length ?? 0;
             const code = codeOf(head.sub, head.tombstone);

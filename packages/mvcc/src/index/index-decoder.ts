@@ -54,7 +54,7 @@ export class IndexDecoder {
     const lengths = isKept ? numbers : new Uint32Array(numbers.length / (ROW + 1));
     let keyAt = 0;
     let keys = 0;
-    for (let at = 0; at < numbers.length; ) {
+    for (let at = 0; at < numbers.length;) {
       const count = numbers[at++]!;
       const hasOlder = numbers[at++] === 1;
       const rows = numbers.subarray(at, (at += count * ROW));
@@ -80,7 +80,7 @@ export class IndexDecoder {
 /** @returns how many of the numbers of a part with leaves describe older versions */
 function olderNumbersIn(numbers: Float64Array): number {
   let older = 0;
-  for (let at = 0; at < numbers.length; ) {
+  for (let at = 0; at < numbers.length;) {
     const count = numbers[at++]!;
     const hasOlder = numbers[at++] === 1;
     at += count * (ROW + 1);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { collectOrdinals } from '../../test/collect-ordinals.js';
 import { all, between, contains, from, single } from '../range.js';
@@ -219,7 +219,7 @@ describe('KeyIndex', () => {
     index.put('other', 5002, 5001);
     const steps: number[] = [];
     let dropped = 0;
-    for (let next: string | null = ''; next !== null; ) {
+    for (let next: string | null = ''; next !== null;) {
       next = index.compactStep(next, 4001, 100, () => dropped++);
       steps.push(dropped);
       dropped = 0;

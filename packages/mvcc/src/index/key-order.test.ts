@@ -1,5 +1,5 @@
 import { SeededRandom } from '@kontiki/std';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { keyOrder } from './key-order.js';
 

@@ -96,7 +96,7 @@ class KeySorter {
   #equalRanges(from: number, to: number): [from: number, to: number][] {
     const order = this.#order;
     const runs: [number, number][] = [];
-    for (let start = from; start < to; ) {
+    for (let start = from; start < to;) {
       const first = order[start]!;
       let end = start + 1;
       while (end < to && this.#low[order[end]!] === this.#low[first] && this.#high[order[end]!] === this.#high[first])

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { collectOrdinals } from '../../test/collect-ordinals.js';
 import { decodeColumns } from '../column-codec.js';
@@ -43,7 +43,7 @@ class Scenario {
 }
 
 function compact(index: KeyIndex, revision: number): void {
-  for (let next: string | null = ''; next !== null; ) next = index.compactStep(next, revision, 7, () => {});
+  for (let next: string | null = ''; next !== null;) next = index.compactStep(next, revision, 7, () => {});
 }
 
 /** All versions that the index has, and its sums. */
@@ -137,9 +137,9 @@ describe('an encoded index', () => {
     expect(Math.max(...lengths)).toBeLessThan(250);
   });
 
-  it('that changes meanwhile is the same after later changes and compactions are repeated', () => {
+  it('that changes meanwhile is the same after later changes and compactions are repeated', async () => {
     let parts = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(
         changes,
         fc.array(fc.tuple(changes, fc.option(fc.nat(20))), { maxLength: 30, size: 'max' }),
@@ -204,7 +204,7 @@ describe('leaves that stay in their parts', () => {
     expect(contentOf(index, 600, scenario.main)).toEqual(contentOf(scenario.index, 600, scenario.main));
   });
 
-  it('change like those that were never saved', () => {
+  it('change like those that were never saved', async () => {
     const runs = fc.array(fc.tuple(fc.nat(1200), fc.nat(150), fc.boolean()), { maxLength: 8 });
     const apply = (scenario: Scenario, list: [number, number, boolean][]): void => {
       for (const [from, count, dead] of list) {
@@ -212,7 +212,7 @@ describe('leaves that stay in their parts', () => {
         if (dead) scenario.compact(scenario.main);
       }
     };
-    fc.assert(
+    await fc.assert(
       fc.property(runs, runs, (before, after) => {
         const [twin, saved] = [filled(), filled()];
         for (const scenario of [twin, saved]) apply(scenario, before);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { LeafHistory, NOT_FOUND } from './leaf-history.js';
 
@@ -33,9 +33,9 @@ function expectSame(history: LeafHistory, model: readonly (readonly number[])[],
   }
 }
 
-it('has the same older versions as an array for each entry', () => {
+it('has the same older versions as an array for each entry', async () => {
   let longest = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 80, size: 'max' }), fc.nat(400), (steps, revision) => {
       let history = new LeafHistory(WIDTH);
       let model: number[][] = [[]];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
 import { appendOlder, CHUNK_LENGTH, type Older, removeNewest, replaceOldest, VersionChunks } from './older-versions.js';
 
@@ -23,9 +23,9 @@ const steps: fc.Arbitrary<Step> = fc.oneof(
 const valuesOf = (older: Older | undefined): number[] =>
   Array.from({ length: older?.length ?? 0 }, (_, at) => older!.at(at)!);
 
-it('a list in chunks has the same values as an array', () => {
+it('a list in chunks has the same values as an array', async () => {
   let inChunks = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(steps, { maxLength: 60, size: 'max' }), fc.constantFrom(2, 4, 16, 64), (list, chunkLength) => {
       let older: Older | undefined;
       let model: number[] = [];
@@ -77,7 +77,7 @@ it('lists that grow in turn never allocate together, and no version adds more th
   }
   vi.stubGlobal('Float64Array', Counted);
   const rounds: number[] = [];
-  for (let ordinal = 0; rounds.length < 300; ) {
+  for (let ordinal = 0; rounds.length < 300;) {
     const before = lengths.length;
     for (const at of lists.keys()) lists[at] = appendOlder(lists[at], ++ordinal, 2 * ordinal);
     rounds.push(lengths.length - before);

@@ -1,5 +1,5 @@
 import { fromLatin1 } from '@kontiki/std';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { hasPackedKeyAt, packedKeyAt, packedLowerBound, unpackKeys } from './packed-keys.js';
 

@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { RowPool } from './row-pool.js';
 
 describe('RowPool', () => {
-  it('gives each leaf rows of its own, in whatever order they are taken and released', () => {
-    fc.assert(
+  it('gives each leaf rows of its own, in whatever order they are taken and released', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(fc.integer({ min: 0, max: 200 }), fc.nat()), { maxLength: 20 }), (steps) => {
         const pool = new RowPool();
         const used: Float64Array[] = [];

@@ -9,7 +9,7 @@ export function singleEntries(result: PackedRangeResult): EncodedRangeResult {
 
 function* entriesOf(fields: Uint8Array): Generator<Uint8Array> {
   const varint = new VarintReader();
-  for (let at = 0; at < fields.length; ) {
+  for (let at = 0; at < fields.length;) {
     if (fields[at++] !== 0x12) throw new Error(`not field 2 of a message, at byte ${at - 1}`);
     const length = varint.read(fields, at, fields.length);
     if (length < 0) throw new Error(`no length at byte ${at}`);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { KeyIndex } from '../index/key-index.js';
 import { COUNT_STRIDE, countRange } from './count-range.js';
@@ -26,10 +26,10 @@ function count(index: KeyIndex, start: number, end: number | null, revision: num
   }
 }
 
-it('counts any sequence of ranges and revisions as a list of the keys does', () => {
+it('counts any sequence of ranges and revisions as a list of the keys does', async () => {
   const index = createIndex();
   const read = fc.tuple(fc.nat(KEYS), fc.constantFrom(null, KEYS / 2, KEYS - 7), fc.constantFrom(2, 3, 4));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(read), (reads) => {
       for (const [start, end, revision] of reads) {
         let expected = 0;

@@ -139,7 +139,7 @@ describe('an asynchronous range read', () => {
     });
     expect(() => store.pin(pinned.revision)).toThrow(expect.objectContaining({ code: 'COMPACTED' }));
     const kvs: Uint8Array[] = [];
-    for (let rest: KeyRange | undefined = all(); rest !== undefined; ) {
+    for (let rest: KeyRange | undefined = all(); rest !== undefined;) {
       const part: RangePart = await clock.until(pinned.rangePart(rest, { maxBytes: 10_000 }));
       expect(part.kvs.slice(0, -1).reduce((bytes, kv) => bytes + kv.length, 0)).toBeLessThan(10_000);
       kvs.push(...part.kvs);

@@ -86,7 +86,7 @@ export class IncrementalView {
     const cursor = new RangeCursor(this.#source, selectionOf(range, { ...plan, limit: limit + 1 }), false, limit);
     const kvs: Uint8Array[] = [];
     function* read(): Steps<boolean> {
-      for (let bytes = 0; bytes < maxBytes && (yield* cursor.fill()); ) {
+      for (let bytes = 0; bytes < maxBytes && (yield* cursor.fill());) {
         for (const kv of cursor.take(maxBytes - bytes) as Uint8Array[]) {
           if (kvs.length === limit) return true;
           kvs.push(kv);

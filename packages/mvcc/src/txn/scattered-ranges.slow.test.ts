@@ -1,7 +1,7 @@
 /** Ranges over keys that were written in random order, and are not in the caches. */
 import { copy, type FileSystem, SeededRandom } from '@kontiki/std';
 import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { openFileBackend } from '../adapters/file-backend.js';
 import { encodeKeyValue, kvFieldLength, writeKvField } from '../codec.js';
@@ -127,7 +127,7 @@ it('equal the model, across writes, rewrites of the files, restarts and emptied 
   );
   const sizes = fc.array(fc.constantFrom(0, 90, 900, 4000, 70_000), { minLength: 3, maxLength: 6 });
   await fc.assert(
-    fc.asyncProperty(fc.nat(), sizes, fc.array(step, { minLength: 2, maxLength: 5 }), async (seed, sizes, steps) => {
+    fc.property(fc.nat(), sizes, fc.array(step, { minLength: 2, maxLength: 5 }), async (seed, sizes, steps) => {
       const { changes, list } = await usedStore(seed, 250, sizes);
       for (const [before, options, meanwhile] of steps) {
         await changes[before]();

@@ -59,7 +59,7 @@ function* mergeLast(source: CursorSource, runs: Run[], { target, sign }: Order, 
 function* takeSortedByValue(source: CursorSource, matches: Match[], sign: number): Steps<Match[]> {
   const values = new Values(source, new Float64Array(matches.map(({ ordinal }) => ordinal)));
   const loaded: { match: Match; value: Uint8Array }[] = [];
-  for (let bytes = 0; loaded.length < matches.length && bytes < RUN_BYTES; ) {
+  for (let bytes = 0; loaded.length < matches.length && bytes < RUN_BYTES;) {
     const value = yield* values.at(loaded.length);
     loaded.push({ match: matches[loaded.length]!, value });
     bytes += value.length;

@@ -20,8 +20,7 @@ import { View } from './view.js';
 
 /** A change of a key, for the caller that manages the leases. */
 export type Change =
-  | { readonly kind: 'put'; readonly key: Key; readonly lease: bigint }
-  | { readonly kind: 'delete'; readonly key: Key };
+  { readonly kind: 'put'; readonly key: Key; readonly lease: bigint } | { readonly kind: 'delete'; readonly key: Key };
 
 export type VersionSink = Pick<VersionLog, 'next' | 'add' | 'drop'>;
 

@@ -1,5 +1,5 @@
 import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { encodePut, encodeTombstone } from '../codec.js';
 import { single } from '../range.js';
@@ -123,7 +123,7 @@ it('is that of the reference model when it began, whatever is written and compac
   });
   const steps = fc.array(step, { maxLength: 60, size: 'max' });
   await fc.assert(
-    fc.asyncProperty(steps, fc.array(change), options, async (before, meanwhile, options) => {
+    fc.property(steps, fc.array(change), options, async (before, meanwhile, options) => {
       const recorded = await openRecorded();
       for (const each of before) await run(recorded, each);
       const { store, versions } = recorded;

@@ -130,7 +130,7 @@ async function readLengths(
   const lengths = new Map<number, number>();
   const missing: number[] = [];
   const fetchMissing = async (): Promise<void> => {
-    for (let at = 0; at < missing.length; ) {
+    for (let at = 0; at < missing.length;) {
       const end = await view.slices.waitFor(source.fetch(missing, at));
       view.check();
       for (; at < end; at++) lengths.set(missing[at]!, source.load(missing[at]!).length);

@@ -110,7 +110,7 @@ export class PrefixTotals {
   indexOf(key: Key): number {
     const prefixes = this.#prefixes;
     let low = 0;
-    for (let high = prefixes.length; low < high; ) {
+    for (let high = prefixes.length; low < high;) {
       const middle = (low + high) >>> 1;
       if (prefixes[middle]! <= key) low = middle + 1;
       else high = middle;
@@ -143,7 +143,7 @@ export class PrefixTotals {
     const { state, paused, assertOpen, clock } = this.#options;
     const slices = new TimeSlicer(clock);
     const found = { keys: 0, bytes: 0 };
-    for (let rest: KeyRange | undefined = range; rest && (found.keys < enough.keys || found.bytes < enough.bytes); ) {
+    for (let rest: KeyRange | undefined = range; rest && (found.keys < enough.keys || found.bytes < enough.bytes);) {
       await slices.giveWay();
       while (paused() !== undefined) await paused();
       assertOpen();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { between, contains, from, single } from '../range.js';
 import type { KeyRange } from '../types.js';
@@ -23,12 +23,12 @@ const visited = (index: ColumnarRangeIndex, at: string): number[] => {
   return rows.sort((a, b) => a - b);
 };
 
-it('finds the same rows as a linear search, after any additions and deletions', () => {
+it('finds the same rows as a linear search, after any additions and deletions', async () => {
   const step = fc.oneof(
     { weight: 2, arbitrary: range.map((added) => ({ added, deleted: 0 })) },
     { weight: 1, arbitrary: fc.nat().map((deleted) => ({ added: undefined, deleted })) },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 150 }), fc.array(key), (steps, lookups) => {
       const index = new ColumnarRangeIndex();
       /** The reference model. */

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { encodePut } from '../codec.js';
 import type { StoredChange } from '../types.js';
@@ -11,8 +11,8 @@ function change(main: number, sub: number, valueBytes = 1): StoredChange {
 }
 
 describe('RecentChanges', () => {
-  it('contains the latest complete revisions within its limits', () => {
-    fc.assert(
+  it('contains the latest complete revisions within its limits', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.array(fc.constantFrom(1, 1, 300), { minLength: 1, maxLength: 4 }), { minLength: 1, maxLength: 40 }),
         fc.nat(12),

@@ -1,6 +1,6 @@
 import { systemClock as clock } from '@kontiki/std/node';
 import { findEtcd, ServerProcess } from '@kontiki-tools/harness';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MvccError } from '../../src/errors.js';
 import { from } from '../../src/range.js';
@@ -146,7 +146,7 @@ describe.skipIf(binary === undefined)('compared with a real etcd', () => {
   });
 
   it('a store has the same revisions, outcomes and hashes, before, during and after compactions', async () => {
-    await fc.assert(fc.asyncProperty(fc.array(steps, { minLength: 30, maxLength: 60, size: 'max' }), playBeside), {
+    await fc.assert(fc.property(fc.array(steps, { minLength: 30, maxLength: 60, size: 'max' }), playBeside), {
       numRuns: Number(process.env['MVCC_RUNS'] ?? 6),
       endOnFailure: process.env['MVCC_SHRINK'] === undefined,
     });

@@ -1,5 +1,5 @@
 import { fromLatin1 } from '@kontiki/std';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { all, between, from, single } from '../../src/range.js';
 import type { Compare } from '../../src/txn/compare.js';
 import type { Op, Txn } from '../../src/txn/txn.js';

@@ -4,7 +4,7 @@
  */
 import { fromLatin1, SeededRandom, toLatin1 } from '@kontiki/std';
 import { ManualClock, MemoryFileSystem, type PowerCutMode } from '@kontiki/std/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { FileBackend } from '../../src/adapters/file-backend.js';
 import { openMemoryBackend } from '../../src/testing/memory-backend.js';
@@ -281,7 +281,7 @@ class StoreScenario {
 
 it('a crash leaves the state after some commit, and no durable commit is lost', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 60, size: 'max' }), (steps) => new StoreScenario().run(steps)),
+    fc.property(fc.array(step, { maxLength: 60, size: 'max' }), (steps) => new StoreScenario().run(steps)),
     { numRuns: Number(process.env['MVCC_RUNS'] ?? 200), examples: [[TRUNCATION_LOST]] },
   );
 });

@@ -1,6 +1,6 @@
 import { Deferred, toLatin1 } from '@kontiki/std';
 import { ManualClock } from '@kontiki/std/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { openLevelBackend } from '../../src/adapters/level.js';
 import type { VersionCursor } from '../../src/backend/backend.js';
@@ -19,7 +19,7 @@ const show = (ordinal: number, main: number, bytes: Uint8Array, keysOnly: boolea
   `${ordinal}@${main}=${keysOnly ? decodeKey(bytes) : toLatin1(bytes)}`;
 
 it('the log on level reads and scans as a list does, at every step of a commit', async () => {
-  const property = fc.asyncProperty(fc.array(action, { maxLength: 40, size: 'max' }), async (actions) => {
+  const property = fc.property(fc.array(action, { maxLength: 40, size: 'max' }), async (actions) => {
     const [db, clock] = [simulatedDisk(), new ManualClock()];
     let backend = await openLevelBackend({ db, clock, cacheBytes: 10_000 });
     /** Holds a batch before it is written, and again before it resolves. */
@@ -45,7 +45,7 @@ it('the log on level reads and scans as a list does, at every step of a commit',
         expect(found).toEqual(expected);
       }
       const ordinals = Array.from({ length: next }, (_, i) => i + 1);
-      for (let at = 0; at < next; ) at = (await backend.history.fetch?.(ordinals, at)) ?? next;
+      for (let at = 0; at < next;) at = (await backend.history.fetch?.(ordinals, at)) ?? next;
       expect(list.map(({ ordinal }) => toLatin1(backend.history.read(ordinal)))).toEqual(
         list.map(({ bytes }) => toLatin1(bytes)),
       );

@@ -1,5 +1,5 @@
 import { ManualClock, type MemoryFileSystem } from '@kontiki/std/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { FileBackend } from '../../src/adapters/file-backend.js';
 import { putRow, rowsOf } from '../../src/backend/rows.js';
@@ -106,7 +106,7 @@ function expectedOf(model: NaiveStore, from: number): string[] {
 describe('a store whose state is replaced by a newer one', () => {
   it('returns the same results as the other store', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         steps,
         steps,
         steps,

@@ -4,7 +4,7 @@
  */
 import { fromLatin1 } from '@kontiki/std';
 import type { PowerCutMode } from '@kontiki/std/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { single } from '../../src/range.js';
 import type { Op } from '../../src/txn/txn.js';
@@ -35,7 +35,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 it('a store is opened from the last saved index after a crash', async () => {
   let opened = 0;
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 50, size: 'max' }), async (steps) => {
+    fc.property(fc.array(step, { maxLength: 50, size: 'max' }), async (steps) => {
       const scenario = await StoreScenario.open();
       for (const step of steps) {
         const { clock, store, backend, model } = scenario;

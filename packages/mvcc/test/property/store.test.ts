@@ -1,5 +1,5 @@
 import type { PowerCutMode } from '@kontiki/std/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { encodeKeyValue } from '../../src/codec.js';
 import { single } from '../../src/range.js';
@@ -103,7 +103,7 @@ const commands = [
 describe('a store', () => {
   it('returns the same results as the reference model, across compactions, restarts and crashes', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.commands(commands, { maxCommands: 60, size: 'max' }), async (list) => {
+      fc.property(fc.commands(commands, { maxCommands: 60, size: 'max' }), async (list) => {
         const scenario = await StoreScenario.open();
         await fc.asyncModelRun(() => ({ model: {}, real: scenario }), list);
         await scenario.checkEverything();

@@ -49,7 +49,7 @@ it('lets the event loop run after about `turnMaxDeliveries` events', async () =>
   const { store, follow } = await filled(8000, 1, { turnMaxDeliveries: 5000, recentMaxEvents: 1 });
   const followers = Array.from({ length: 5 }, follow);
   let most = 0;
-  for (let before = 0; followers.some(({ watcher }) => !watcher.synced); ) {
+  for (let before = 0; followers.some(({ watcher }) => !watcher.synced);) {
     await iteration();
     const events = followers.reduce((sum, { taken }) => sum + taken.events, 0);
     most = Math.max(most, events - before);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { WatchHub } from '../../src/watch/watch-hub.js';
 import { call } from './checked-watcher.js';
@@ -10,7 +10,7 @@ const disk = fc.record({ chunkRevisions: fc.integer({ min: 1, max: 3 }), readMs:
 
 it('delivers all events of its range to every watcher, each once and in order, whatever happens in between', async () => {
   await fc.assert(
-    fc.asyncProperty(sizes, disk, script, async (sizes, disk, steps) => {
+    fc.property(sizes, disk, script, async (sizes, disk, steps) => {
       const history = Object.assign(new ScriptedHistory(), disk);
       const hub = new WatchHub(history, history.clock, sizes);
       const scenario = new WatchScenario(

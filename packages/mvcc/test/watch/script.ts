@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { all, between, from, prefix, single } from '../../src/range.js';
 import type { WatchHubOptions } from '../../src/watch/watch-hub.js';
 import type { Habit } from './checked-watcher.js';

@@ -137,7 +137,7 @@ export class ScriptedHistory implements WatchHistory {
     this.openScans++;
     const exchanges = this.#exchanges;
     try {
-      for (let position = from; position <= to; ) {
+      for (let position = from; position <= to;) {
         if (!this.#isOpen) {
           const gate = new Deferred<void>();
           this.#gates.push(gate);

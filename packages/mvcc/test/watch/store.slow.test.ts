@@ -1,5 +1,5 @@
 import { systemClock as clock } from '@kontiki/std/node';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, describe, expect, it } from 'vitest';
 import type { FileBackend } from '../../src/adapters/file-backend.js';
 import { putRow, rowsOf } from '../../src/backend/rows.js';
@@ -80,7 +80,7 @@ function lawful(steps: readonly Step[]): Step[] {
 describe('a store', () => {
   it('delivers all events of its range to every watcher, each once and in order, whatever happens in between', async () => {
     await fc.assert(
-      fc.asyncProperty(sizes, script, async (sizes, steps) => {
+      fc.property(sizes, script, async (sizes, steps) => {
         const store = await openStore(sizes);
         const opened = open[0]!;
         const model = new ScriptedHistory();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
 
 /** As loaded in a browser. */
@@ -25,7 +25,7 @@ it('is the same in Node and in browsers', async () => {
     }
   };
   const text = fc.string({ unit: fc.constantFrom(...'Az09+/-_=\n\r ?'), maxLength: 12 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 40 }), text, (bytes, any) => {
       const encoded = inNode.toBase64(bytes);
       expect(inBrowser.toBase64(bytes)).toBe(encoded);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { JsonNumber, JsonObject, jsonValues } from './parse.js';
 
@@ -28,7 +28,7 @@ describe('jsonValues', () => {
       ),
     ));
 
-  it('accepts and rejects the same input as JSON.parse', () => {
+  it('accepts and rejects the same input as JSON.parse', async () => {
     const pieces = [
       '{',
       '}',
@@ -49,7 +49,7 @@ describe('jsonValues', () => {
       ' ',
       '\u0001',
     ];
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.jsonValue(),
         fc.array(fc.tuple(fc.nat(60), fc.nat(2), fc.constantFrom(...pieces)), { maxLength: 2 }),

@@ -156,7 +156,7 @@ class Parser {
     const start = this.#at + 1;
     let end = start;
     let escaped = false;
-    for (let quote = -1; ; ) {
+    for (let quote = -1; ;) {
       // Each byte is searched once, however many escapes lie before the quote.
       if (quote < end) quote = this.#text.indexOf(QUOTE, end);
       if (quote < 0) throw new Error('unexpected EOF');
@@ -191,7 +191,7 @@ class Parser {
   }
 
   #skipSpace(): void {
-    for (let byte = this.#text[this.#at]; byte === 0x20 || byte === 0x0a || byte === 0x0d || byte === 0x09; ) {
+    for (let byte = this.#text[this.#at]; byte === 0x20 || byte === 0x0a || byte === 0x0d || byte === 0x09;) {
       byte = this.#text[++this.#at];
     }
   }

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Event, type Event_EventType, KeyValue } from '../gen/kv.js';
 import { RangeResponse, type ResponseHeader, WatchResponse } from '../gen/rpc.js';
@@ -37,8 +37,8 @@ const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');
 const stored = (value: KeyValue): Uint8Array => KeyValue.encode(value).finish();
 
 describe('responses from stored bytes', () => {
-  it('a range has the same bytes as from the generated code', () => {
-    fc.assert(
+  it('a range has the same bytes as from the generated code', async () => {
+    await fc.assert(
       fc.property(header, fc.array(kv, { maxLength: 5 }), fc.boolean(), count, (head, kvs, more, total) => {
         const field = RangeResponse.encode({ header: head, kvs: [], more: false, count: 0 }).finish();
         const ours = new PreencodedRangeResponse(field, { kvs: kvs.map(stored), more, count: total });
@@ -51,7 +51,7 @@ describe('responses from stored bytes', () => {
     );
   });
 
-  it('a range in several chunks has the same bytes, however it is divided', () => {
+  it('a range in several chunks has the same bytes, however it is divided', async () => {
     const sizes = fc.array(fc.oneof(fc.integer({ min: 1, max: 200 }), fc.constant(16_384)), {
       minLength: 1,
       maxLength: 5,
@@ -59,7 +59,7 @@ describe('responses from stored bytes', () => {
     const groups = fc.array(fc.oneof(kv, fc.array(kv, { minLength: 1, maxLength: 4 })), { maxLength: 5 });
     const head = fc.constantFrom(Uint8Array.of(1, 2, 3), new Uint8Array(0));
     let taken = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(head, groups, fc.boolean(), count, sizes, fc.boolean(), (header, groups, more, total, cuts, asks) => {
         const kvs = groups.flat();
         const inRow = (group: KeyValue[]) => RangeResponse.encode(RangeResponse.create({ kvs: group })).finish();
@@ -89,8 +89,8 @@ describe('responses from stored bytes', () => {
     expect(taken).toBeGreaterThan(100);
   });
 
-  it('an event has the same bytes as from the generated code', () => {
-    fc.assert(
+  it('an event has the same bytes as from the generated code', async () => {
+    await fc.assert(
       fc.property(event, (each) => {
         const ours = encodeEventField(each.type, stored(each.kv!), each.prevKv && stored(each.prevKv));
         expect(hex(ours)).toBe(hex(WatchResponse.encode(WatchResponse.create({ events: [each] })).finish()));
@@ -98,7 +98,7 @@ describe('responses from stored bytes', () => {
     );
   });
 
-  it('a watch response has the same bytes as from the generated code', () => {
+  it('a watch response has the same bytes as from the generated code', async () => {
     const rest = fc.record({
       header,
       watchId: fc.bigInt({ min: -1n, max: 2n ** 63n - 1n }),
@@ -108,7 +108,7 @@ describe('responses from stored bytes', () => {
       cancelReason: fc.string({ maxLength: 10 }),
       fragment: fc.boolean(),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(rest, fc.array(event, { maxLength: 5 }), (fields, events) => {
         const ours = encodeWatchResponse({ ...fields, events: events.map((each) => Event.encode(each).finish()) });
         expect(hex(ours)).toBe(hex(WatchResponse.encode({ ...fields, events }).finish()));

@@ -23,7 +23,7 @@ export class ConditionalPutView {
     let compares = 0;
     let puts = 0;
     let reads = 0;
-    for (let at = start; at < end; ) {
+    for (let at = start; at < end;) {
       const tag = data[at];
       const to = contentEnd(data, at + 1, end);
       if (to < 0) return false;
@@ -44,7 +44,7 @@ export class ConditionalPutView {
 
   #readCompare(data: Uint8Array, start: number, end: number): boolean {
     let target = 0;
-    for (let at = start; at < end; ) {
+    for (let at = start; at < end;) {
       const tag = data[at];
       const value = varint.read(data, at + 1, end);
       if (value < 0) return false;

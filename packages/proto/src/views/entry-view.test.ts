@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import * as raft from '../gen/raft.js';
 import { entrySize, writeEntry } from '../preencoded/entry.js';

@@ -14,7 +14,7 @@ export class PutRequestView {
   /** @returns false if the request has other fields or is invalid: use the full decoder then */
   read(data: Uint8Array, start: number, end: number): boolean {
     this.keyStart = this.keyEnd = this.valueStart = this.valueEnd = this.#leaseLow = this.#leaseHigh = 0;
-    for (let at = start; at < end; ) {
+    for (let at = start; at < end;) {
       const tag = data[at];
       at = tag === PutRequestTag.lease ? varint.read64(data, at + 1, end) : contentEnd(data, at + 1, end);
       if (at < 0) return false;

@@ -1,5 +1,5 @@
 import { BinaryReader as StockReader, BinaryWriter as StockWriter } from '@bufbuild/protobuf/wire';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { BinaryReader, MAX_DEPTH } from './reader.js';
 
@@ -29,8 +29,8 @@ const uint64: fc.Arbitrary<bigint> = fc.oneof(
 );
 
 describe('BinaryReader', () => {
-  it('reads varints of any length like the default reader', () => {
-    fc.assert(
+  it('reads varints of any length like the default reader', async () => {
+    await fc.assert(
       fc.property(uint64, fc.nat(9), (value, extra) => {
         const bytes = longVarint(value, extra);
         for (const method of ['uint32', 'int32', 'int64', 'uint64', 'bool'] as const) {
@@ -52,13 +52,13 @@ describe('BinaryReader', () => {
     );
   });
 
-  it('reads bytes and text like the default reader', () => {
+  it('reads bytes and text like the default reader', async () => {
     const text = fc.oneof(
       fc.string({ unit: 'binary', maxLength: 100 }),
       fc.string({ unit: 'grapheme-ascii', maxLength: 100 }),
       fc.constantFrom('', '\ufeffmark', 'é'.repeat(60)),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(text, fc.uint8Array({ maxLength: 300 }), fc.nat(5), (string, bytes, offset) => {
         const input = new StockWriter().string(string).bytes(bytes).finish();
         // The input is often a part of a larger buffer.

@@ -1,11 +1,11 @@
 import { isUtf8 } from 'node:buffer';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readUtf8, writeUtf8 } from './utf8.js';
 
 describe('text', () => {
-  it('is encoded like TextEncoder, after the existing bytes', () => {
-    fc.assert(
+  it('is encoded like TextEncoder, after the existing bytes', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary', maxLength: 120 }), fc.nat(3), (text, offset) => {
         const buffer = new Uint8Array(offset + text.length * 3);
         const written = writeUtf8(text, buffer, offset);
@@ -15,11 +15,11 @@ describe('text', () => {
     );
   });
 
-  it('is only decoded from valid UTF-8', () => {
+  it('is only decoded from valid UTF-8', async () => {
     const almost = fc.array(fc.constantFrom(0x41, 0xc3, 0xa9, 0xed, 0xa0, 0x80, 0xf0, 0x9f, 0x8c, 0x8a, 0xc0, 0xff), {
       maxLength: 60,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(almost, (numbers) => {
         const bytes = Uint8Array.from(numbers);
         if (isUtf8(bytes)) expect(readUtf8(bytes, 0, bytes.length)).toBe(Buffer.from(bytes).toString());

@@ -1,5 +1,5 @@
 import { BinaryWriter as StockWriter } from '@bufbuild/protobuf/wire';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { BinaryWriter } from './writer.js';
 
@@ -93,8 +93,8 @@ function runStock(writer: StockWriter, calls: readonly Call[]): StockWriter {
 const hex = (value: Uint8Array): string => Buffer.from(value).toString('hex');
 
 describe('BinaryWriter', () => {
-  it('writes the same bytes as the default writer', () => {
-    fc.assert(
+  it('writes the same bytes as the default writer', async () => {
+    await fc.assert(
       fc.property(fc.array(call, { maxLength: 20 }), (calls) => {
         expect(hex(runOurs(new BinaryWriter(), calls).finish())).toBe(hex(runStock(new StockWriter(), calls).finish()));
       }),
@@ -102,11 +102,11 @@ describe('BinaryWriter', () => {
     );
   });
 
-  it('keeps messages separate, even if writers are interleaved', () => {
+  it('keeps messages separate, even if writers are interleaved', async () => {
     // Each step selects one of four writers for its next call; a writer without further calls finishes and is replaced
     // by a new one. Some are never finished.
     const script = fc.array(fc.record({ who: fc.nat(3), calls: fc.array(call, { maxLength: 3 }), end: fc.boolean() }));
-    fc.assert(
+    await fc.assert(
       fc.property(script, (steps) => {
         const writers = Array.from({ length: 4 }, () => ({ ours: new BinaryWriter(), stock: new StockWriter() }));
         const finished: [ours: Uint8Array, stock: string][] = [];

@@ -158,7 +158,7 @@ async function locksAndElections() {
 function readLog(directory) {
   for (const file of readdirSync(directory).filter((name) => name.endsWith('.wal'))) {
     const bytes = readFileSync(join(directory, file));
-    for (let at = 0; at + 8 <= bytes.length && bytes.readBigUInt64LE(at) !== 0n; ) {
+    for (let at = 0; at + 8 <= bytes.length && bytes.readBigUInt64LE(at) !== 0n;) {
       const length = bytes.readUIntLE(at, 6);
       const padding = bytes[at + 7] & 0x80 ? bytes[at + 7] & 7 : 0;
       const record = bytes.subarray(at + 8, at + 8 + length);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { arbitraryMessage } from '../support/arbitrary.js';
 import { naiveDecode } from '../support/naive.js';
@@ -55,11 +55,11 @@ function agrees({ type, ours }: Known, bytes: Uint8Array): void {
 }
 
 describe('damaged bytes', () => {
-  it.each(messages)('of $name are rejected, or decoded to a valid message', (message) => {
+  it.each(messages)('of $name are rejected, or decoded to a valid message', async (message) => {
     const bytes = arbitraryMessage(message.type).map((fields) =>
       message.type.encode(message.type.create(fields)).finish(),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(bytes, fc.array(damage, { minLength: 1, maxLength: 3 }), (original, damages) => {
         agrees(message, damaged(original, damages));
       }),
@@ -67,8 +67,8 @@ describe('damaged bytes', () => {
     );
   });
 
-  it('are rejected, or decoded to a valid message', () => {
-    fc.assert(
+  it('are rejected, or decoded to a valid message', async () => {
+    await fc.assert(
       fc.property(fc.constantFrom(...messages), fc.array(telling, { maxLength: 60 }), (message, bytes) => {
         agrees(message, Uint8Array.from(bytes));
       }),

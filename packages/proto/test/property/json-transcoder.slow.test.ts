@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { METHODS } from '../../src/gen/schema.js';
 import { JsonLength, JsonTranscoder, toJson } from '../../src/json/index.js';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { METHODS } from '../../src/gen/schema.js';
 import { fromJson, httpPathOf, toJson } from '../../src/json/index.js';
@@ -24,8 +24,8 @@ describe('messages in JSON', () => {
     ]);
   });
 
-  it.each(known)('$name', ({ name, type, ours }) => {
-    fc.assert(
+  it.each(known)('$name', async ({ name, type, ours }) => {
+    await fc.assert(
       fc.property(arbitraryMessage(type), (fields) => {
         const bytes = Uint8Array.from(type.encode(type.create(fields)).finish());
         const json = toJson(name, bytes);

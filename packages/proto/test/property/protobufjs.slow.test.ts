@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { arbitraryMessage } from '../support/arbitrary.js';
 import { messages, plain } from '../support/schema.js';
@@ -12,8 +12,8 @@ const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');
 const ZEROS = ['etcdserverpb.Metadata', 'etcdserverpb.Request', 'etcdserverpb.InternalRaftRequest'];
 
 describe('what protobufjs writes', () => {
-  it.each(messages)('$name is decoded equally, and encoded to the same bytes', ({ name, type, ours }) => {
-    fc.assert(
+  it.each(messages)('$name is decoded equally, and encoded to the same bytes', async ({ name, type, ours }) => {
+    await fc.assert(
       fc.property(arbitraryMessage(type), (fields) => {
         const bytes = Uint8Array.from(type.encode(type.create(fields)).finish());
         const message = ours.decode(bytes);

@@ -47,7 +47,7 @@ function message(type: protobuf.Type, bytes: Uint8Array, depth: number): object 
     if (field.repeated && wanted === 0 && wire === 2) {
       // A packed field with all values.
       const list = result[key] as unknown[];
-      for (let rest = content; rest.length > 0; ) {
+      for (let rest = content; rest.length > 0;) {
         const [value, size] = readVarint(rest);
         list.push(scalar(field, value, content));
         rest = rest.slice(size);

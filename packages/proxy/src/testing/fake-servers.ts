@@ -5,7 +5,7 @@ import { ManualClock } from '@kontiki/std/testing';
 import { Upstream } from '../upstream.js';
 import type { Channel } from '../upstream-server.js';
 
-export const settled = (): Promise<void> => new Promise(setImmediate);
+export const settled = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 export function callError(code: number, details: string, unsent = false): GrpcCallError {
   return new GrpcCallError({ code, details }, unsent);

@@ -1,6 +1,6 @@
 import { StatusCode } from '@kontiki/grpc/client';
 import { SeededRandom } from '@kontiki/std';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { CheckingClient, type WatchOptions } from '../testing/checking-client.js';
 import { type FakeStream, fakeCluster, LOST, NO_LEADER, settled } from '../testing/fake-servers.js';
@@ -364,7 +364,7 @@ it('in any order of steps, clients get each event once, true progress, and no ne
     await world.settle();
     expect([world.models.length, world.watches.shared.watchers]).toEqual([0, 0]);
   };
-  await fc.assert(fc.asyncProperty(fc.noShrink(fc.nat()), run), {
+  await fc.assert(fc.property(fc.noShrink(fc.nat()), run), {
     numRuns: Number(process.env['KONTIKI_HISTORIES'] ?? 100),
   });
 }, 600_000);

@@ -146,7 +146,7 @@ function voters(state: State): readonly bigint[] {
 
 /** A leader must have applied all committed membership changes. */
 function hasUnappliedChange({ log, options }: State): boolean {
-  for (let at = log.applied + 1; at <= log.committed; ) {
+  for (let at = log.applied + 1; at <= log.committed;) {
     const entries = log.entries(at, log.committed + 1, options.maxApplyBytes);
     if (entries.some(({ kind }) => kind !== 'normal')) return true;
     at += entries.length;

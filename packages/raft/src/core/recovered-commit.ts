@@ -12,7 +12,7 @@ const READ_BYTES = 1024 * 1024;
  */
 export function recoveredCommit(log: LogReader, stored: LogIndex): LogIndex {
   let [committed, lastChange] = [stored, stored];
-  for (let at = stored + 1; at <= log.last; ) {
+  for (let at = stored + 1; at <= log.last;) {
     const entries = log.entries(at, log.last + 1, READ_BYTES);
     for (const { kind, index } of entries) if (kind !== 'normal') [committed, lastChange] = [lastChange, index];
     at += entries.length;

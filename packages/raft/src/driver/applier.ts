@@ -25,7 +25,7 @@ export class Applier<Outcome> {
    * @returns a promise only if the state machine has returned one
    */
   apply(entries: readonly Entry[]): Promise<void> | undefined {
-    for (let at = 0; at < entries.length; ) {
+    for (let at = 0; at < entries.length;) {
       const entry = entries[at]!;
       let end = at + 1;
       try {

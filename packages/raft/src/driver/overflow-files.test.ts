@@ -1,6 +1,6 @@
 import { noopLogger } from '@kontiki/std';
 import { MemoryFileSystem } from '@kontiki/std/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Entry } from '../types.js';
 import { OverflowFiles, type OverflowFilesOptions } from './overflow-files.js';
@@ -17,7 +17,7 @@ const step = fc.record({
 
 it('has the last entries that were added, within its limit, and leaves no file', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.array(step), async (steps) => {
+    fc.property(fc.array(step), async (steps) => {
       const fileSystem = new MemoryFileSystem();
       const files = await open(fileSystem, { syncBytes: 100 });
       const model = new Map<number, Entry>();

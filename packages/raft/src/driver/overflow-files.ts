@@ -97,7 +97,7 @@ export class OverflowFiles implements ReleasableOverflow {
       [this.first, this.last, this.#termBefore] = [index, index - 1, termBefore];
     }
     if (isDiskBehind) return this.#warn('the disk is too slow');
-    for (let at = 0; at < entries.length; ) {
+    for (let at = 0; at < entries.length;) {
       const start = at;
       const { term } = entries[at]!;
       for (let bytes = 0; entries[at]?.term === term && bytes < CHUNK_BYTES; at++) bytes += entryBytes(entries[at]!);

@@ -11,8 +11,7 @@ export interface Encoding<T> {
 
 /** A key has this value, compared in its encoded form, where undefined means that it is absent; or it exists, or does not. */
 export type Condition<K, V> =
-  | { readonly key: K; readonly value: V | undefined }
-  | { readonly key: K; readonly exists: boolean };
+  { readonly key: K; readonly value: V | undefined } | { readonly key: K; readonly exists: boolean };
 
 export function encode<T>(encoding: Encoding<T>, data: T, name: 'key' | 'value'): Uint8Array {
   if (data !== undefined && data !== null) return bytesOf(strict(encoding).encode(data));

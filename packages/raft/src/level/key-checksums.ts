@@ -129,7 +129,7 @@ function* walk(
 /** @returns the index of the last page that does not begin above the key, or 0 */
 function findPage(pages: readonly Page[], key: Uint8Array): number {
   let low = 0;
-  for (let high = pages.length; high - low > 1; ) {
+  for (let high = pages.length; high - low > 1;) {
     const middle = (low + high) >>> 1;
     if (compareAt(pages[middle]!, 0, key) <= 0) low = middle;
     else high = middle;
@@ -145,7 +145,7 @@ function findEntry(page: Page, key: Uint8Array): number {
   let high = 0;
   for (let at = 0; at < page.used; at = endOf(page, at)) searchOffsets[high++] = at;
   searchOffsets[high] = page.used;
-  for (let low = 0; low < high; ) {
+  for (let low = 0; low < high;) {
     const middle = (low + high) >>> 1;
     if (compareAt(page, searchOffsets[middle]!, key) < 0) low = middle + 1;
     else high = middle;

@@ -116,7 +116,7 @@ export class LevelSession {
     const open: Query<CheckedCursor> = (store) => store.cursor({ ...options, values: false });
     const cursor = await this.#limit(() => first.then(() => this.#query(open, signal, true)), signal);
     try {
-      for (let remaining = limit; remaining > 0; ) {
+      for (let remaining = limit; remaining > 0;) {
         const entries = await cursor.nextv(Math.min(remaining, CHUNK_ENTRIES));
         this.#limits.clearedMs = this.#limits.clock.monotonic();
         if (entries.length === 0) return;

@@ -11,8 +11,7 @@ import type { LevelStore } from './store-layout.js';
 import { encodeWrite, type Pair } from './write.js';
 
 export type BatchOperation<K, V> =
-  | { readonly type: 'put'; readonly key: K; readonly value: V }
-  | { readonly type: 'del'; readonly key: K };
+  { readonly type: 'put'; readonly key: K; readonly value: V } | { readonly type: 'del'; readonly key: K };
 
 export interface BatchOptions<K, V> extends CallOptions {
   /** The batch is written only if all of them hold. */

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { riskOfAdding, riskOfPromoting, riskOfRemoving } from './guards.js';
 
@@ -6,8 +6,8 @@ const votersOf = (areUp: readonly boolean[]) =>
   areUp.map((isUp, i) => ({ id: BigInt(i + 1), isStarted: isUp, isConnected: isUp, isHealthy: isUp }));
 const hasMajority = (areUp: readonly boolean[]): boolean => 2 * areUp.filter(Boolean).length > areUp.length;
 
-it('a change has no risk exactly if the voters that are up are a majority afterwards', () => {
-  fc.assert(
+it('a change has no risk exactly if the voters that are up are a majority afterwards', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.boolean(), { minLength: 1, maxLength: 7 }), fc.nat(), (areUp, drawn) => {
       const [voters, at] = [votersOf(areUp), drawn % areUp.length];
       expect(riskOfAdding(voters) === undefined).toBe(hasMajority([...areUp, false]));

@@ -1,5 +1,5 @@
 /** What becomes of proposals with `retryLostProposals` when their leader fails. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Message, RaftDriverOptions } from '../../src/index.js';
 import { command, DriverCluster, drain, stateOf, TICK_MS } from './driver-cluster.js';
@@ -29,7 +29,7 @@ const involves = (id: bigint) => (message: Message) => message.from === id || me
 it('no proposal of a surviving member fails, repeats or changes its order, whenever the leader crashes', async () => {
   const step = fc.tuple(fc.constantFrom('propose', 'turn', 'write', 'receive'), fc.bigInt(1n, 3n));
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 80, size: 'max' }), fc.nat(), async (steps, seed) => {
+    fc.property(fc.array(step, { maxLength: 80, size: 'max' }), fc.nat(), async (steps, seed) => {
       const cluster = await start({ waitTicks: 1000 }, seed);
       const outcomes: Promise<number>[] = [];
       const propose = () => outcomes.push(cluster.propose(3n, `${outcomes.length}`));

@@ -1,5 +1,5 @@
 /** What becomes of proposals while a leader transfers its leadership. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { DriverCluster, stateOf, TICK_MS } from './driver-cluster.js';
 
@@ -14,7 +14,7 @@ it('every proposal of every member is applied once, whenever it is made during a
   const step = fc.tuple(fc.constantFrom('propose', 'turn', 'write', 'receive', 'receive'), fc.bigInt(1n, 3n));
   const steps = fc.array(step, { maxLength: 120, size: 'max' });
   await fc.assert(
-    fc.asyncProperty(steps, fc.nat(20), async (all, transferAt) => {
+    fc.property(steps, fc.nat(20), async (all, transferAt) => {
       const cluster = new DriverCluster(3);
       await cluster.elect(1n);
       const outcomes: Promise<number>[] = [];

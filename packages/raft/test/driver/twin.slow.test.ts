@@ -5,7 +5,7 @@ import { run } from './twin.js';
 describe('drivers under crashes, message loss and slow disks match the reference model', () => {
   it.each([1, 3])('with %i members', async (size) => {
     await fc.assert(
-      fc.asyncProperty(fc.integer(), async (seed) => {
+      fc.property(fc.integer(), async (seed) => {
         await run(seed, size, 400);
       }),
       { numRuns: 25 },

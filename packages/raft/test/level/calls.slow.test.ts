@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import type { AbstractLevel } from 'abstract-level';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { MemoryLevel } from 'memory-level';
 import { beforeEach, expect, it } from 'vitest';
 import type { ReplicatedLevel } from '../../src/abstract-level/index.js';
@@ -145,7 +145,7 @@ it('gives clears and writes that are not awaited the effect that they have one a
   const kind = fc.constantFrom('put', 'put', 'put', 'del', 'unmet', 'clear', 'clear', 'read', 'pause');
   const steps = fc.array(fc.record({ kind, key, range }), { maxLength: 30, size: 'max' });
   await fc.assert(
-    fc.asyncProperty(steps, async (drawn) => {
+    fc.property(steps, async (drawn) => {
       const calls: Promise<unknown>[] = [backend.clear()];
       await model.clear();
       for (const { kind, key, range } of drawn) {

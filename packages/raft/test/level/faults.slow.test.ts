@@ -1,5 +1,5 @@
 import { SeededRandom } from '@kontiki/std';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { ReplicatedLevel } from '../../src/abstract-level/index.js';
 import { startRaftLevel } from '../../src/level/index.js';
@@ -76,7 +76,7 @@ it('applies the writes of each instance once and in order, also those that time 
       await cluster.wait(members[at]!.del('still writable'));
     }
   };
-  await fc.assert(fc.asyncProperty(fc.nat(), check), RUNS);
+  await fc.assert(fc.property(fc.nat(), check), RUNS);
 });
 
 it('fences exclusive instances that cache a counter, and keep writing after they are deposed', async () => {
@@ -114,5 +114,5 @@ it('fences exclusive instances that cache a counter, and keep writing after they
     expect(results.slice(-writers.length).sort()).toEqual([...Array(writers.length - 1).fill('LEVEL_DEPOSED'), 'ok']);
     expect(members.map((db) => db.status).sort()).toEqual(['open', 'opening', 'opening']);
   };
-  await fc.assert(fc.asyncProperty(fc.nat(), fc.boolean(), check), RUNS);
+  await fc.assert(fc.property(fc.nat(), fc.boolean(), check), RUNS);
 });

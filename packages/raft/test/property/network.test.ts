@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { run } from './schedule.js';
 
 describe('Raft keeps its guarantees under network, disk and process faults', () => {
-  it.each([1, 2, 3, 5])('with %i voters', (size) => {
-    fc.assert(
+  it.each([1, 2, 3, 5])('with %i voters', async (size) => {
+    await fc.assert(
       fc.property(fc.integer(), (seed) => {
         run(seed, size, 1500);
       }),
@@ -12,8 +12,8 @@ describe('Raft keeps its guarantees under network, disk and process faults', () 
     );
   });
 
-  it('without pre-vote and quorum checks', () => {
-    fc.assert(
+  it('without pre-vote and quorum checks', async () => {
+    await fc.assert(
       fc.property(fc.integer(), (seed) => {
         run(seed, 3, 1500, { preVote: false, checkQuorum: false });
       }),
@@ -21,8 +21,8 @@ describe('Raft keeps its guarantees under network, disk and process faults', () 
     );
   });
 
-  it.each([1, 3])('with %i voters and membership changes', (size) => {
-    fc.assert(
+  it.each([1, 3])('with %i voters and membership changes', async (size) => {
+    await fc.assert(
       fc.property(fc.integer(), (seed) => {
         run(seed, size, 1500, {}, true);
       }),

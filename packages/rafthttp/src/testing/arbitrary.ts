@@ -1,5 +1,5 @@
 import type { AppendMessage, Entry, EntryKind, Message } from '@kontiki/raft';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 const id = fc.oneof(fc.bigInt({ min: 1n, max: 9n }), fc.bigInt({ min: 1n, max: (1n << 64n) - 1n }));
 const count = fc.oneof(

@@ -2,15 +2,15 @@ import { raft } from '@kontiki/proto';
 import type { Message } from '@kontiki/raft';
 import { everyMessage } from '@kontiki/raft/internal';
 import { EMPTY } from '@kontiki/std';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { PeerError } from '../errors.js';
 import { message } from '../testing/arbitrary.js';
 import { decodeMessage, encodeMessage, estimateBytes } from './codec.js';
 
-it('decodes every message as it was encoded', () => {
+it('decodes every message as it was encoded', async () => {
   for (const one of everyMessage) expect(decodeMessage(encodeMessage(one))).toEqual(one);
-  fc.assert(
+  await fc.assert(
     fc.property(message, (one) => {
       expect(decodeMessage(encodeMessage(one))).toEqual(one);
     }),

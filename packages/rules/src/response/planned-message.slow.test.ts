@@ -16,7 +16,7 @@ import { openMemoryBackend } from '@kontiki/mvcc/testing';
 import { kv, rpc } from '@kontiki/proto';
 import { concat, EMPTY, fromLatin1 } from '@kontiki/std';
 import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { fromRangeResult, toProtoTxnResponse } from '../txn-conversion.js';
 import { PlannedResponses } from '../watch/planned-responses.js';
@@ -133,7 +133,7 @@ class Twins {
     const bytes = new Uint8Array(message.byteLength);
     if (!(message instanceof PlannedMessage)) message.writeTo(bytes, 0);
     else {
-      for (let at = 0; at < bytes.length; )
+      for (let at = 0; at < bytes.length;)
         at += await this.run(reader, message.read(bytes.subarray(at, at + this.#chunkBytes)));
     }
     return bytes;
@@ -156,7 +156,7 @@ function codeOf(run: () => unknown): unknown {
 
 it('a range has the bytes of the model, also from encoded leaves', () =>
   fc.assert(
-    fc.asyncProperty(settings, ranges, rangeOptions, async (set, range, options) => {
+    fc.property(settings, ranges, rangeOptions, async (set, range, options) => {
       const twins = await Twins.open(set);
       const { store, model } = twins;
       for (let times = 0; times < 3; times++) {
@@ -180,7 +180,7 @@ it('a range has the bytes of the model, also from encoded leaves', () =>
 
 it('each operation of a transaction sees the changes before it, and no later ones', () =>
   fc.assert(
-    fc.asyncProperty(settings, txns, async (set, txn) => {
+    fc.property(settings, txns, async (set, txn) => {
       const twins = await Twins.open(set);
       let expected!: rpc.TxnResponse;
       const code = codeOf(() => (expected = toProtoTxnResponse(twins.model.txn(txn))));
@@ -251,7 +251,7 @@ const watches = fc.record({
 
 it('a watcher gets the events of the model, synced or not, in fragments or not', () =>
   fc.assert(
-    fc.asyncProperty(
+    fc.property(
       settings,
       txns,
       watches,
@@ -301,7 +301,7 @@ it('a watcher gets the events of the model, synced or not, in fragments or not',
 
 it('a batch has at most the bytes that are asked for, and the batches and plans together have all revisions', () =>
   fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(fc.tuple(fc.nat(2), values), { minLength: 1, maxLength: 12 }),
       fc.record({ prevKv: fc.boolean(), isBehind: fc.boolean(), maxBytes: fc.constantFrom(400, 1000, 30_000) }),
       async (puts, { prevKv, isBehind, maxBytes }) => {

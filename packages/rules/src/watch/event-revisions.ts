@@ -6,7 +6,7 @@ const varint = new VarintReader();
 
 /** The revision of an event. `event.kv` would decode all its fields, and keep them in memory. */
 export function revisionOf({ encodedKv }: Event): number {
-  for (let at = 0; ; ) {
+  for (let at = 0; ;) {
     const tag = encodedKv[at];
     const value = varint.read(encodedKv, at + 1, encodedKv.length);
     assert(value >= 0, 'an event has a revision');

@@ -1,7 +1,7 @@
 import type { Event } from '@kontiki/mvcc';
 import { kv as mvccpb, rpc } from '@kontiki/proto';
 import { concat } from '@kontiki/std';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { HeaderField, header } from '../header.js';
 import { toWatchId } from './watch-id-table.js';
@@ -77,8 +77,8 @@ it('fragments contain all events in order, respect the size limit, and are marke
     }),
   ));
 
-it('a long batch is encoded once for all but its first watcher, also if other batches come in between', () => {
-  const batches = fc.sample(fc.array(event, { minLength: 4 }), 2);
+it('a long batch is encoded once for all but its first watcher, also if other batches come in between', async () => {
+  const batches = await fc.sample(fc.array(event, { minLength: 4 }), { numRuns: 2 });
   const respond = () => batches.map((batch) => bytes.whole(watchIdField(1), 5, batch));
   const fields = () => respond().map((response) => ('parts' in response ? response.parts.at(-1) : undefined));
   expect(fields()).toEqual([undefined, undefined]);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { History, type Operation } from '../history.js';
 import { checkLinearizable, type Model } from './linearizable.js';
@@ -66,9 +66,9 @@ function histories(unique: boolean): fc.Arbitrary<Op[]> {
 const { prune: _, ...unpruned } = registerModel;
 
 describe('checkLinearizable', () => {
-  it('agrees with a search of all orders', () => {
+  it('agrees with a search of all orders', async () => {
     let right = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(histories(false), (operations) => {
         const expected = existsOrder(operations);
         if (expected) right += 1;
@@ -82,8 +82,8 @@ describe('checkLinearizable', () => {
     expect(right).toBeLessThan(2_700);
   });
 
-  it('pruning does not change the result if values are unique', () => {
-    fc.assert(
+  it('pruning does not change the result if values are unique', async () => {
+    await fc.assert(
       fc.property(histories(true), (operations) => {
         const expected = existsOrder(operations) ? 'linearizable' : 'violation';
         expect(checkLinearizable(operations, registerModel).kind).toBe(expected);
@@ -138,7 +138,7 @@ function longHistory(count: number, clients: number, seed: number): Op[] {
   const history = new History<RegisterInput, RegisterOutput>();
   let value: string | undefined;
   const busy = new Map<number, () => void>();
-  for (let i = 0; i < count; ) {
+  for (let i = 0; i < count;) {
     const client = random(clients);
     const finish = busy.get(client);
     if (finish !== undefined) {

@@ -49,7 +49,7 @@ export const registerModel: Model<RegisterInput, RegisterOutput, string | undefi
     for (const operation of kept) addObserved(operation);
     const open = new Set(operations.filter((operation) => isUnknown(operation) && operation.input.kind !== 'get'));
     // An operation that is kept may have observed the value of another: repeat until nothing changes.
-    for (let size = -1; size !== kept.size; ) {
+    for (let size = -1; size !== kept.size;) {
       size = kept.size;
       for (const operation of open) {
         if (operation.input.kind === 'get' || !observed.has(operation.input.value)) continue;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { checkWatch, type WatchAnswer, type WatchCommit, type WatchEvent, type WatchTrace } from './watch.js';
 
@@ -86,7 +86,7 @@ const lives = fc
       minLength: 4,
       maxLength: 12,
     }),
-    cuts: fc.infiniteStream(fc.nat(3)),
+    cuts: fc.iterator(fc.nat(3), { minLength: Number.POSITIVE_INFINITY }),
     end: fc.constantFrom('c', 'e', undefined),
   })
   .map(({ commits, cuts, end }) => {
@@ -109,16 +109,16 @@ const lives = fc
   });
 
 describe('checkWatch with random sessions', () => {
-  it('accepts every correct one', () => {
-    fc.assert(
+  it('accepts every correct one', async () => {
+    await fc.assert(
       fc.property(lives, ({ history, trace }) => {
         expect(checkWatch(history, trace)).toEqual([]);
       }),
     );
   });
 
-  it('rejects lost, duplicated and changed events', () => {
-    fc.assert(
+  it('rejects lost, duplicated and changed events', async () => {
+    await fc.assert(
       fc.property(lives, fc.nat(), fc.constantFrom('lose', 'double', 'change'), ({ history, trace }, at, damage) => {
         const places = trace.sessions.flatMap(({ answers }) => answers.filter(({ events }) => events.length > 0));
         fc.pre(places.length > 0);

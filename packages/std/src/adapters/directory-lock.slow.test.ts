@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { SeededRandom } from '../index.js';
 import { claim, type LockDirectoryPort, vacate } from './directory-lock.js';
@@ -163,7 +163,7 @@ describe('claim', () => {
   it('has one owner at a time, and eventually one, for any order of steps, releases and crashes', async () => {
     const seen = { owners: 0, crashes: 0 };
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(fc.record({ choice: fc.nat(30), event: fc.nat(20), run: fc.nat(8) }), { maxLength: 80, size: 'max' }),
         fc.integer({ min: 1, max: 5 }),
         async (steps, processes) => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { beatName, claimByHeartbeat } from './heartbeat-lock.js';
 
@@ -80,7 +80,7 @@ class LockSimulation {
 it('has one owner at a time, and eventually one, for any order of steps, releases and crashes', async () => {
   const seen = { owners: 0, deaths: 0 };
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(fc.record({ choice: fc.nat(30), event: fc.nat(15) }), { maxLength: 200, size: 'max' }),
       async (steps) => {
         const simulation = new LockSimulation();

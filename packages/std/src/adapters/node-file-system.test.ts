@@ -14,7 +14,7 @@ import type { FileHandle } from 'node:fs/promises';
 import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { NodeFile, nodeFileSystem, nonBlockingFileSystem, syncDirectory } from './node-file-system.js';
 
@@ -177,7 +177,7 @@ describe('a file', () => {
     );
     let n = 0;
     await fc.assert(
-      fc.asyncProperty(fc.array(step, { maxLength: 20 }), async (steps) => {
+      fc.property(fc.array(step, { maxLength: 20 }), async (steps) => {
         const file = await nodeFileSystem.open(join(directory, `file-${n++}`), 'create');
         let twin: number[] = [];
         for (const each of steps) {
@@ -225,7 +225,7 @@ describe('a file', () => {
     const portions = fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 1, maxLength: 5 });
     const chunks = fc.array(fc.uint8Array({ maxLength: 12 }), { maxLength: 6 });
     await fc.assert(
-      fc.asyncProperty(portions, chunks, fc.nat(5), async (portion, parts, position) => {
+      fc.property(portions, chunks, fc.nat(5), async (portion, parts, position) => {
         const disk = new Uint8Array(100);
         let calls = 0;
         const little = (asked: number): number => Math.min(asked, portion[calls++ % portion.length]!);

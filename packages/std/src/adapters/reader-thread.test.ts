@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
 import { nodeFileSystem } from './node-file-system.js';
 
@@ -27,7 +27,7 @@ it('reads ranges one after another, with zeros beyond the end of the file', asyn
     const expected = Buffer.concat([...each.map(([at, length]) => padded.subarray(at, at + length)), Buffer.of(7)]);
     expect(expected.compare(buffer.subarray(0, expected.length))).toBe(0);
   };
-  await fc.assert(fc.asyncProperty(ranges, ranges, async (a, b) => void (await Promise.all([check(a), check(b)]))));
+  await fc.assert(fc.property(ranges, ranges, async (a, b) => void (await Promise.all([check(a), check(b)]))));
   await file.close();
 });
 

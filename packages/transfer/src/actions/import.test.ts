@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { encodeText, fromBytes, toUtf8 } from '../bytes.js';
 import type { Entry } from '../entries.js';
@@ -31,7 +31,7 @@ const entriesOf = (count: number, value = 'v'): Entry[] =>
 
 it('imports exactly the bytes that were exported, over whatever is there', async () => {
   await fc.assert(
-    fc.asyncProperty(content, content, fc.integer({ min: 1, max: 9 }), async (source, before, maxTxnOps) => {
+    fc.property(content, content, fc.integer({ min: 1, max: 9 }), async (source, before, maxTxnOps) => {
       const { entries } = await readImportFile(encodeText(await exported(new MemoryStore().put(source))));
       const target = Object.assign(new MemoryStore().put(before), { maxTxnOps });
       target.stated = { ...target.stated, maxTxnOps };

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { MemoryStore } from '../testing/memory-store.js';
 import { findPresent, readEarlier, readRevisions } from './listing.js';
@@ -12,7 +12,7 @@ const filled = (count: number): MemoryStore =>
 
 it('finds what reads of single keys find, among other keys and without a permission for those', async () => {
   await fc.assert(
-    fc.asyncProperty(keys, keys, fc.boolean(), async (stored, wanted, isDenied) => {
+    fc.property(keys, keys, fc.boolean(), async (stored, wanted, isDenied) => {
       const store = new MemoryStore();
       for (const key of stored) store.put([[key, key]]);
       if (isDenied) store.range = () => Promise.reject(new Error('etcdserver: permission denied'));

@@ -40,7 +40,7 @@ export async function* pagesOf(
   { signal, ...options }: Options,
 ): AsyncGenerator<readonly StoredKey[], void> {
   let limit = options.keysOnly ? MAX_PAGE_KEYS : FIRST_PAGE_KEYS;
-  for (let next = from || '\0'; ; ) {
+  for (let next = from || '\0'; ;) {
     signal?.throwIfAborted();
     const { kvs, hasMore } = await store.range(next, end, { ...options, limit });
     yield kvs;
@@ -57,7 +57,7 @@ export async function readKeys(
   { signal, maxTxnOps, ...options }: Options & { readonly maxTxnOps: number },
 ): Promise<ReadonlyMap<Key, StoredKey>> {
   const found = new Map<Key, StoredKey>();
-  for (let at = 0, size = maxTxnOps; at < keys.length; ) {
+  for (let at = 0, size = maxTxnOps; at < keys.length;) {
     signal?.throwIfAborted();
     const part = keys.slice(at, at + size);
     try {

@@ -91,7 +91,7 @@ export class KeysHistory {
     const parts = this.#parts;
     if (parts.length === 0) return revision;
     const span = { first: revision + 1, last: await currentRevision(this.#store, parts[0]![0]!) };
-    for (let at = 0; at < parts.length; ) {
+    for (let at = 0; at < parts.length;) {
       const part = parts[at]!;
       try {
         for await (const change of replay(this.#store, { from: part[0]!, end: `${part.at(-1)}\0` }, span, options))

@@ -25,7 +25,7 @@ export interface PackageManager {
 export const PACKAGE_MANAGERS: readonly PackageManager[] = [
   { name: 'npm' },
   { name: 'pnpm', program: () => join(repositoryRoot, '.setup', 'node_modules', '.bin', 'pnpm') },
-  { name: 'pnpm', program: () => installed('pnpm', '12.31.0', `@pnpm/exe.${process.platform}-${process.arch}/pnpm`) },
+  { name: 'pnpm', program: () => installed('pnpm', '10.34.9', '.bin/pnpm') },
   {
     name: 'Yarn',
     program: () => installed('@yarnpkg/cli-dist', '4.19.0', '.bin/yarn'),

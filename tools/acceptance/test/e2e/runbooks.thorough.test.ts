@@ -125,7 +125,7 @@ describe.skipIf(prometheus === undefined || process.platform !== 'linux')('the r
     const member = leader === m3 ? m2 : m3;
     rig.delayWal(member, Number.POSITIVE_INFINITY);
     await rig.write(leader);
-    for (let written = 0; written <= 5000; ) {
+    for (let written = 0; written <= 5000;) {
       const replies = await Promise.all(Array.from({ length: 200 }, () => leader.client.kv.put({ key })));
       written += replies.filter((reply) => reply.ok).length;
     }

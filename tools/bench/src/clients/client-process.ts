@@ -34,7 +34,7 @@ const KEYS = 1_000;
 const VALUE = 'x'.repeat(256);
 
 process.once('message', (order: ClientOrder) => {
-  void measure(order).then((figures) => process.send!(figures, () => process.disconnect()));
+  void measure(order).then((figures) => process.send!(figures, () => process.disconnect!()));
 });
 
 async function measure({ client: name, url, seconds, warmUpSeconds, history }: ClientOrder): Promise<ClientFigures> {

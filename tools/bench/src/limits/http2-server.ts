@@ -1,4 +1,4 @@
-import { createServer } from 'node:http2';
+import { createServer, type ServerHttp2Stream } from 'node:http2';
 import type { AddressInfo } from 'node:net';
 import { rpc } from '@kontiki/proto';
 import { grpcFrame } from '../grpc-frame.js';
@@ -7,7 +7,7 @@ import { grpcFrame } from '../grpc-frame.js';
 const header = { clusterId: 1n, memberId: 1n, revision: 100_000, raftTerm: 2 };
 const body = grpcFrame(rpc.PutResponse.encode(rpc.PutResponse.fromPartial({ header })).finish());
 const server = createServer();
-server.on('stream', (stream) => {
+server.on('stream', (stream: ServerHttp2Stream) => {
   stream.resume();
   stream.on('end', () => {
     stream.respond({ ':status': 200, 'content-type': 'application/grpc' }, { waitForTrailers: true });

@@ -105,7 +105,7 @@ async function requestsOf(leader: Client, follower: Client, other: Client): Prom
 
 async function medianMs(request: () => Promise<unknown>, seconds: number): Promise<number> {
   const tookMs: number[] = [];
-  for (const endMs = performance.now() + 1000 * seconds; tookMs.length === 0 || performance.now() < endMs; ) {
+  for (const endMs = performance.now() + 1000 * seconds; tookMs.length === 0 || performance.now() < endMs;) {
     const startedMs = performance.now();
     await request();
     tookMs.push(performance.now() - startedMs);

@@ -103,7 +103,7 @@ async function measure(
 /** @returns the number of operations of each load */
 async function runRounds(loads: readonly PreparedLoad[], seconds: number): Promise<readonly number[]> {
   let counts = loads.map(() => 0);
-  for (const endMs = performance.now() + 1000 * seconds; performance.now() < endMs; ) {
+  for (const endMs = performance.now() + 1000 * seconds; performance.now() < endMs;) {
     const outcomes = await Promise.all(loads.map((load) => load.runCount?.(ROUND_OPERATIONS) ?? load.run()));
     counts = counts.map((count, i) => count + outcomes[i]!.work!.count);
   }

@@ -4,8 +4,7 @@ import { findNodeLicense } from '../executable/licenses.js';
 import { FUSE } from '../executable/write-executable.js';
 import { librariesOf } from './libraries.js';
 
-/** The executables keep their Node until the next release, so it must get security fixes for a long time. */
-const MIN_NODE_MAJOR = 24;
+const MIN_NODE_MAJOR = 26;
 /** The programs that pack the files, with their Debian packages. */
 const PACKERS = { tar: 'tar', gzip: 'gzip', 'dpkg-deb': 'dpkg', readelf: 'binutils', sha256sum: 'coreutils' };
 

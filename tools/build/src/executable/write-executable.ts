@@ -1,6 +1,5 @@
 import { execFileSync } from 'node:child_process';
 import { chmodSync, copyFileSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { root } from '../workspace.mjs';
@@ -8,7 +7,6 @@ import type { Bundle } from './bundle.js';
 
 /** The marker in Node's binary that says whether it contains an application. */
 export const FUSE = 'NODE_SEA_FUSE_fce680ab2cc467b6e072b8b5df1996b2';
-const POSTJECT = createRequire(import.meta.url).resolve('postject/dist/cli.js');
 
 export interface ExecutableOptions {
   /** The absolute path of a Node binary that runs on this machine. */
@@ -29,19 +27,16 @@ export function writeExecutable(
     execFileSync(program, args, { cwd: folder, env: {}, encoding: 'utf8', stdio: 'pipe' });
   try {
     const assets = Object.fromEntries([
-      ...['program.js', 'program.cache', 'files.json'].map((name) => [name, name]),
+      ...['program.js', 'program.cache'].map((name) => [name, name]),
       ...files.map((path) => [path, join(root, path)]),
     ]);
-    const config = { main: 'start.cjs', output: 'blob', disableExperimentalSEAWarning: true, assets };
+    const config = { main: 'start.cjs', output: executable, disableExperimentalSEAWarning: true, assets };
     writeFileSync(join(folder, 'config.json'), JSON.stringify(config));
-    writeFileSync(join(folder, 'files.json'), JSON.stringify(files));
     writeFileSync(join(folder, 'program.js'), script);
     copyFileSync(new URL('runtime/start.cjs', import.meta.url), join(folder, config.main));
     run(node, fileURLToPath(new URL('write-code-cache.cjs', import.meta.url)), ...typicalCommand);
-    run(node, '--experimental-sea-config', 'config.json');
-    copyFileSync(node, executable);
+    run(node, '--build-sea', 'config.json');
     chmodSync(executable, 0o755);
-    run(process.execPath, POSTJECT, executable, 'NODE_SEA_BLOB', config.output, '--sentinel-fuse', FUSE);
     if (!run(executable, '--help').includes('kontiki')) throw new Error('the result does not run the program');
     renameSync(executable, output);
   } catch (cause) {

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { parse } from 'yaml';
+import { parseAllDocuments } from 'yaml';
 
 /**
  * The dependencies of a package by name: a version, `link:` and the path of a package of this repository, or another
@@ -45,7 +45,9 @@ export interface Installed {
 }
 
 export function readLockfile(root: string): Lockfile {
-  return parse(readFileSync(join(root, 'pnpm-lock.yaml'), 'utf8')) as Lockfile;
+  // The first document locks pnpm itself.
+  const documents = parseAllDocuments(readFileSync(join(root, 'pnpm-lock.yaml'), 'utf8'));
+  return documents.at(-1)!.toJS() as Lockfile;
 }
 
 /**

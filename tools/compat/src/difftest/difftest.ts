@@ -1,5 +1,5 @@
 import type { ServerKind } from '@kontiki-tools/harness';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Difference, Outcomes, Uses } from './compare.js';
 import { histories } from './generate.js';
 import { authHistories } from './generate-auth.js';
@@ -146,14 +146,16 @@ class Session {
       fresh,
       operations: operations.filter(admits),
     }));
-    const property = fc.asyncProperty(admitted, (history) => this.#holds(history));
-    const result = await fc.check(property, {
-      seed,
-      numRuns: path === undefined ? runs : 1,
-      ...(path === undefined ? {} : { path }),
-      ...(Number.isFinite(timeMs)
-        ? { interruptAfterTimeLimit: Math.max(1, timeMs), markInterruptAsFailure: false }
-        : {}),
+    const property = fc.property(admitted, (history) => this.#holds(history));
+    const result = await new Promise<fc.RunDetails<[History]>>((resolve, reject) => {
+      const limit = Number.isFinite(timeMs) ? [fc.interruptAfterTimeLimit(Math.max(1, timeMs))] : [];
+      // The details arrive before `assert` rejects for a difference, or for a time limit within the first history.
+      fc.assert<[History]>(property, {
+        seed,
+        numRuns: path === undefined ? runs : 1,
+        ...(path === undefined ? {} : { path }),
+        plugins: [() => ({ onAllRunsComplete: resolve }), ...limit],
+      }).catch(reject);
     });
     if (result.errorInstance instanceof Error && !(result.errorInstance instanceof Differs)) throw result.errorInstance;
     const last = this.#last as Differing | undefined;

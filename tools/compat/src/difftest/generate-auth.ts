@@ -1,4 +1,5 @@
-import fc, { type Arbitrary } from 'fast-check';
+import type { Arbitrary } from 'fast-check';
+import * as fc from 'fast-check';
 import type { AuthOperation } from './auth-operation.js';
 import { rareOperation, storeOperation, watch } from './generate.js';
 import { keys, mostly } from './generate-values.js';

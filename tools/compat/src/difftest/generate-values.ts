@@ -1,4 +1,5 @@
-import fc, { type Arbitrary } from 'fast-check';
+import type { Arbitrary } from 'fast-check';
+import * as fc from 'fast-check';
 import type { Bytes, LeaseName, Revision, Value } from './operation.js';
 
 export const maxInt64 = 2n ** 63n - 1n;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, describe as group, it } from 'vitest';
 import { histories } from './generate.js';
 import { describe } from './operation.js';

@@ -1,4 +1,4 @@
-import { constants, generateKeyPairSync, type KeyObject, type KeyPairKeyObjectResult, sign } from 'node:crypto';
+import { constants, generateKeyPairSync, type KeyObject, sign } from 'node:crypto';
 import { der, derObjectId, derTime, Tag } from '@kontiki/daemon/tls';
 
 /** The time at which all chains are verified. */
@@ -48,7 +48,7 @@ export const extension = (id: string, value: Buffer, isCritical = false): Buffer
 const keys = new Map<string, Key>();
 
 /** Generates the key of each name once. */
-export function keyOf(name: string, generate?: () => KeyPairKeyObjectResult): Key {
+export function keyOf(name: string, generate?: () => { publicKey: KeyObject; privateKey: KeyObject }): Key {
   if (!keys.has(name)) {
     const { publicKey, privateKey } = generate?.() ?? generateKeyPairSync('ec', { namedCurve: 'P-256' });
     keys.set(name, { secret: privateKey, info: publicKey.export({ type: 'spki', format: 'der' }) });

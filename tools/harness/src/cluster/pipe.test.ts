@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type LinkRule, OPEN_LINK } from './link.js';
 import { Pipe } from './pipe.js';
@@ -172,7 +172,7 @@ describe('a pipe', () => {
     expect(hand.timers).toBe(0);
   });
 
-  it('keeps every byte in order under all rules, unless it reports a loss', () => {
+  it('keeps every byte in order under all rules, unless it reports a loss', async () => {
     const change = fc.record(
       {
         delayMs: fc.nat(20),
@@ -183,7 +183,7 @@ describe('a pipe', () => {
       { requiredKeys: [] },
     );
     const step = fc.oneof(fc.string({ minLength: 1, unit: 'binary-ascii' }), change, fc.integer({ min: 1, max: 50 }));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step), (steps) => {
         const { hand, state, push, pipe, set } = pipeUnder({});
         let sent = '';

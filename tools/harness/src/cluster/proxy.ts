@@ -112,12 +112,12 @@ class ProxiedConnection {
     this.#back = new Pipe(endsOf(this.#target, dialler), () => links.rule(name, this.from), time);
     dialler.setNoDelay(true);
     this.#target.setNoDelay(true);
-    dialler.on('data', (bytes) => {
+    dialler.on('data', (bytes: Buffer) => {
       this.#learn(bytes);
       if (this.#refused) this.reset();
       else this.#there.push(bytes);
     });
-    this.#target.on('data', (bytes) => this.#back.push(bytes));
+    this.#target.on('data', (bytes: Buffer) => this.#back.push(bytes));
     dialler.on('drain', () => this.#back.drained());
     this.#target.on('drain', () => this.#there.drained());
     dialler.on('end', () => this.#there.end());

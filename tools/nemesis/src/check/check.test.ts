@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { check } from './check.js';
 import type { Attempt, Commit, Evidence, Read } from './evidence.js';

@@ -124,5 +124,5 @@ async function recordHold(
 }
 
 async function untilAborted({ signal }: Lease, ms: number): Promise<void> {
-  for (const endMs = performance.now() + ms; performance.now() < endMs && !signal.aborted; ) await sleep(20);
+  for (const endMs = performance.now() + ms; performance.now() < endMs && !signal.aborted;) await sleep(20);
 }

@@ -96,7 +96,7 @@ export async function lag(cluster: Cluster, follower: ClusterMember): Promise<vo
   };
   const begin = await indexOfOthers();
   let reached = begin;
-  for (let deadline = performance.now() + STANDSTILL_MS; reached < begin + LAG_ENTRIES; ) {
+  for (let deadline = performance.now() + STANDSTILL_MS; reached < begin + LAG_ENTRIES;) {
     const index = await indexOfOthers();
     if (index > reached) deadline = performance.now() + STANDSTILL_MS;
     else if (performance.now() > deadline) throw new Error(`nothing was written for ${STANDSTILL_MS} ms`);

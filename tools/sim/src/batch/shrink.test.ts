@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { shrink } from './shrink.js';
 
 it('keeps exactly the items that a failure needs', () =>
   fc.assert(
-    fc.asyncProperty(fc.array(fc.boolean(), { maxLength: 25 }), async (isNeeded) => {
+    fc.property(fc.array(fc.boolean(), { maxLength: 25 }), async (isNeeded) => {
       const items = isNeeded.map((_, i) => i);
       const needed = items.filter((i) => isNeeded[i]);
       expect(await shrink(items, async (kept) => needed.every((i) => kept.includes(i)))).toEqual(needed);

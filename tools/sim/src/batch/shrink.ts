@@ -10,9 +10,9 @@ export async function shrink<T>(
   maxRuns = 150,
 ): Promise<readonly T[]> {
   let [kept, runs] = [items, 0];
-  for (let size = Math.ceil(kept.length / 2); size > 0; ) {
+  for (let size = Math.ceil(kept.length / 2); size > 0;) {
     const before = kept.length;
-    for (let at = 0; at < kept.length && runs++ < maxRuns; ) {
+    for (let at = 0; at < kept.length && runs++ < maxRuns;) {
       const fewer = kept.toSpliced(at, size);
       if (await fails(fewer)) kept = fewer;
       else at += size;

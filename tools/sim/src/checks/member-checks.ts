@@ -99,7 +99,7 @@ export class MemberChecks {
     applied: Applied<Outcome>[] = [],
   ): ReturnType<AsyncStateMachine<Outcome>['apply']> {
     const { raft } = this.#cluster;
-    for (let at = 0; at < entries.length; ) {
+    for (let at = 0; at < entries.length;) {
       const knownEnd = entries.findLastIndex(({ index }) => index <= raft.committed.last) + 1;
       const part = entries.slice(at, Math.max(at + 1, knownEnd));
       at += part.length;

@@ -162,7 +162,7 @@ export class GrpcListener {
   async #read(response: LargeResponse, stopMs: number): Promise<Uint8Array | Status> {
     const { clock, host } = this.#process;
     const message = new Uint8Array(response.byteLength);
-    for (let at = 0; at < message.length; ) {
+    for (let at = 0; at < message.length;) {
       const bytes = await response.read(message.subarray(at, at + 1 + host.random.int(8 * WINDOW_BYTES)));
       if (typeof bytes !== 'number') return bytes;
       if (at + bytes < message.length) await pause(clock, at === 0 && stopMs > 0 ? stopMs : host.random.int(5));

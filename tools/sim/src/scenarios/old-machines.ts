@@ -80,7 +80,7 @@ async function fill(world: World, hosts: readonly MemberHost[], prefix: string, 
     transport: ({ address }) => new GrpcChannel(process, address),
   });
   const write = async (): Promise<void> => {
-    for (let n = 0; n < count; ) {
+    for (let n = 0; n < count;) {
       // An election, or the alarm of a disk that was full, may not be over yet.
       await client.put(`${prefix}${n}`, 'value').then(
         () => n++,

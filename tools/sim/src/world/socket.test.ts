@@ -1,5 +1,5 @@
 import { GOOD_LINK } from '@kontiki/sim/internal';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { startClientProcess } from './host.js';
 import { Socket } from './socket.js';
@@ -24,7 +24,7 @@ function pair(seed = 1) {
 
 it('delivers every message once and in order, through loss, reordering, a cut and a pause', () =>
   fc.assert(
-    fc.asyncProperty(fc.nat(), fc.nat(1500), fc.nat(1500), async (seed, cutMs, pauseMs) => {
+    fc.property(fc.nat(), fc.nat(1500), fc.nat(1500), async (seed, cutMs, pauseMs) => {
       const { world, network, server, seen, connect } = pair(seed);
       const { socket } = connect();
       await world.pass(10);

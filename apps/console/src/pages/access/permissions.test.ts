@@ -1,5 +1,5 @@
 import { endOfPrefix } from '@kontiki/transfer';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Permission } from '../../api/rights.js';
 import { covers, explainAccess, scopeOf } from './permissions.js';
@@ -27,9 +27,9 @@ it('explains by which roles a user may read and write a key', () => {
   expect(explainAccess(users, roles, 'app/b')[0]).toMatchObject({ readRoles: ['reader'], writeRoles: [] });
 });
 
-it('describes a permission by the keys that it covers', () => {
+it('describes a permission by the keys that it covers', async () => {
   const key = fc.string({ unit: fc.constantFrom('a', 'b', '\xff'), minLength: 1, maxLength: 4 });
-  fc.assert(
+  await fc.assert(
     fc.property(key, key, (prefix, wanted) => {
       const below = permission(prefix, endOfPrefix(prefix));
       const scope = scopeOf(below);

@@ -53,7 +53,7 @@ export async function* readFrames(
 ): AsyncGenerator<Frame, void, undefined> {
   /** What was read and not returned yet. */
   let chunk = new Uint8Array(0);
-  for (let at = start; at < end; ) {
+  for (let at = start; at < end;) {
     const load = async (bytes: number): Promise<void> => {
       if (chunk.length >= Math.min(bytes, end - at)) return;
       chunk = new Uint8Array(Math.min(end - at, Math.max(bytes, CHUNK_BYTES)));

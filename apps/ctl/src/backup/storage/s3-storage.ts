@@ -72,7 +72,7 @@ export class S3Storage implements Storage {
 
   async *read(name: string, start = 0): AsyncGenerator<Uint8Array, void, undefined> {
     let version: string | undefined;
-    for (let at = start, fruitless = 0; ; ) {
+    for (let at = start, fruitless = 0; ;) {
       const request = { ...this.#object(name), Range: at === 0 ? undefined : `bytes=${at}-`, IfMatch: version };
       const response = await this.#client.send(new GetObjectCommand(request)).catch((error: Error) => {
         throw error.name === 'NoSuchKey' ? missing(name) : this.#explain(error);
@@ -283,7 +283,7 @@ async function* partsOf(
   let other: Buffer | undefined;
   let used = 0;
   for await (const chunk of chunks) {
-    for (let at = 0; at < chunk.length; ) {
+    for (let at = 0; at < chunk.length;) {
       if (used === partBytes) {
         yield { bytes: buffer, isLast: false };
         [buffer, other, used] = [other ?? Buffer.allocUnsafe(partBytes), buffer, 0];

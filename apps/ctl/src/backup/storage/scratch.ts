@@ -87,7 +87,7 @@ export async function* chunksOf({ file, start, end }: Extent): AsyncGenerator<Ui
   };
   let next = start < end ? read(start) : undefined;
   try {
-    for (let at = start; next !== undefined; ) {
+    for (let at = start; next !== undefined;) {
       const chunk: Uint8Array = await next;
       at += chunk.length;
       next = at < end ? read(at) : undefined;

@@ -84,7 +84,7 @@ export class BackupRun {
 
   async #repeatRounds(): Promise<void> {
     const { clock, logger, once, attempts = 1 } = this.#options;
-    for (let failures = 0; !this.#signal.aborted; ) {
+    for (let failures = 0; !this.#signal.aborted;) {
       const before = this.#end;
       try {
         await this.#round();

@@ -30,7 +30,7 @@ export class ServiceRequest implements AsyncDisposable {
     let last = await readLastRecord(storage);
     if (this.#sent === undefined && last?.isService !== true) return undefined;
     const { name, status } = this.#sent ?? (await this.#send());
-    for (let heardMs = clock.monotonic(); clock.monotonic() - heardMs < SILENCE_MS; ) {
+    for (let heardMs = clock.monotonic(); clock.monotonic() - heardMs < SILENCE_MS;) {
       await pause(clock, LOOK_MS, signal);
       if ((await listAll(storage, { prefix: name })).length === 0) return this.#checkResult(status);
       const latest = await readLastRecord(storage);

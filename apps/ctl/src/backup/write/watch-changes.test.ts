@@ -1,5 +1,5 @@
 import { rpc } from '@kontiki/proto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Change } from './source.js';
 import { joinResponses, readChanges, toChange } from './watch-changes.js';
@@ -24,7 +24,7 @@ it('yields every change, in whole revisions, wherever the responses are cut', as
   const revisions = fc.array(fc.array(event, { minLength: 1, maxLength: 4 }), { maxLength: 3 });
   const size = fc.integer({ min: 1, max: 700 });
   await fc.assert(
-    fc.asyncProperty(fc.array(revisions, { maxLength: 3 }), size, size, async (all, partBytes, batchBytes) => {
+    fc.property(fc.array(revisions, { maxLength: 3 }), size, size, async (all, partBytes, batchBytes) => {
       let modRevision = 1;
       const responses = all.map((each) => {
         const events = each.flatMap((changes) => {

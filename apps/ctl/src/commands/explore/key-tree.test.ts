@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { KeyTree } from './key-tree.js';
 
@@ -27,9 +27,9 @@ it('a key that ends in a slash is not lost below its name', () => {
   expect(linesOf(['a/', 'a/b'])).toEqual(['a/  (2)', '  b']);
 });
 
-it('every key has a line, or ends at one', () => {
+it('every key has a line, or ends at one', async () => {
   const key = fc.array(fc.constantFrom('a', 'b', '/'), { minLength: 1, maxLength: 6 }).map((parts) => parts.join(''));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uniqueArray(key), (keys) => {
       // The lines above a line, put before it, are the key again.
       const path: { indent: number; name: string }[] = [];

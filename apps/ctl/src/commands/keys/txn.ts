@@ -39,7 +39,7 @@ export const txn: Run = async (invocation) => {
 /** Lines up to an empty one. @throws Exit when the input ends before that */
 async function readBlock<T>({ stdin }: Host, parse: (line: string) => T | Promise<T>): Promise<T[]> {
   const parsed: T[] = [];
-  for (let length = 0; ; ) {
+  for (let length = 0; ;) {
     const line = (await stdin.readLine())?.trim();
     if (line === undefined) throw new Exit(ExitCode.InvalidInput, 'EOF');
     if (line === '') return parsed;

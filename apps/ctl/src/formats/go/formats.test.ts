@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { anyText } from '../../../test/any-text.js';
 import { toText } from '../text.js';
@@ -12,8 +12,8 @@ describe('quoted text', () => {
     expect(quote(toText(Uint8Array.of(0xff, 0x61)))).toBe('"\\xffa"');
   });
 
-  it('is read back as it was, with whatever follows it', () => {
-    fc.assert(
+  it('is read back as it was, with whatever follows it', async () => {
+    await fc.assert(
       fc.property(anyText, fc.string(), (value, rest) => {
         expect(unquote(quote(value) + rest)).toEqual({ value, rest });
       }),
@@ -22,8 +22,8 @@ describe('quoted text', () => {
 });
 
 describe('numbers', () => {
-  it('of 64 bits are read in every base, and others are refused', () => {
-    fc.assert(
+  it('of 64 bits are read in every base, and others are refused', async () => {
+    await fc.assert(
       fc.property(fc.bigInt({ min: -(2n ** 70n), max: 2n ** 70n }), (value) => {
         const fits = value >= -(2n ** 63n) && value < 2n ** 63n;
         for (const base of [10, 16] as const) {

@@ -36,7 +36,7 @@ export function quoteBytes(bytes: Uint8Array): Buffer {
   const quoted = Buffer.allocUnsafe(MAX_ESCAPE_BYTES * bytes.length + 2);
   const view = new DataView(quoted.buffer, quoted.byteOffset, quoted.length);
   let end = quoted.write('"');
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const byte = bytes[at]!;
     const length = byte < 0xc2 ? 0 : sequenceLength(bytes, at);
     if (length === 0) {

@@ -182,7 +182,7 @@ export class ModelCluster implements BackupSource {
   }
 
   async *#watch(alive: () => ClusterState, fromRevision: number): AsyncGenerator<readonly Change[], void, undefined> {
-    for (let next = fromRevision; ; ) {
+    for (let next = fromRevision; ;) {
       const { history, compacted, revision } = alive();
       if (next < compacted) throw new Error('compacted');
       if (next > revision || this.#silentGeneration === this.#generation) {

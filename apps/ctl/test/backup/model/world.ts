@@ -135,7 +135,7 @@ export class World {
 
   /** Lets the time pass that a run by cron waits for a service. @returns its error, or undefined */
   async finish(writer: Writer): Promise<unknown> {
-    for (await this.clock.advance(0); writer.isRunning; ) await this.clock.advance(1_000);
+    for (await this.clock.advance(0); writer.isRunning;) await this.clock.advance(1_000);
     return writer.ended;
   }
 

@@ -1,11 +1,11 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { holdsTooMuch, type Supply } from './heavy-users.js';
 
 const LIMIT = 1000;
 const resources = fc.constantFrom('memory', 'database');
 
-it('up to three leaks, in any order, leave room for writes', () => {
+it('up to three leaks, in any order, leave room for writes', async () => {
   const bursts = fc.array(fc.tuple(fc.nat(2), fc.nat(LIMIT)));
   const property = fc.property(resources, fc.nat(0.9 * LIMIT), bursts, (resource, otherBytes, leaks) => {
     const held = [0, 0, 0];
@@ -15,7 +15,7 @@ it('up to three leaks, in any order, leave room for writes', () => {
       for (let i = 0; i < count && !holdsTooMuch(held[user]!, supply); i++) held[user]!++;
     expect(roomBytes()).toBeGreaterThan(0);
   });
-  fc.assert(property);
+  await fc.assert(property);
 });
 
 it.each([
@@ -28,7 +28,7 @@ it.each([
   expect(holdsTooMuch(held, { resource: 'memory', ...supply })).toBe(isRefused);
 });
 
-it('a leak ends before memory is so short that the member slows down for everybody', () => {
+it('a leak ends before memory is so short that the member slows down for everybody', async () => {
   const supplyAt = (usedBytes: number, held: number): Supply => ({
     resource: 'memory',
     limitBytes: LIMIT,
@@ -41,6 +41,6 @@ it('a leak ends before memory is so short that the member slows down for everybo
     while (!holdsTooMuch(held, supplyAt(otherBytes + held, held))) held++;
     expect(otherBytes + held).toBeLessThan(0.7 * LIMIT);
   });
-  fc.assert(property);
+  await fc.assert(property);
   expect(holdsTooMuch(20, supplyAt(720, 20)), 'a user who is not the cause').toBe(false);
 });

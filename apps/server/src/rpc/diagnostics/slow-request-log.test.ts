@@ -1,7 +1,7 @@
 import { rpc } from '@kontiki/proto';
 import { type LogFields, noopLogger } from '@kontiki/std';
 import { ManualClock } from '@kontiki/std/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { deleteText, putText, rangeText, txnText } from './request-text.js';
 import { type CompletedCall, SlowRequestLog } from './slow-request-log.js';
@@ -158,7 +158,7 @@ describe('a request as text', () => {
     );
   });
 
-  it('never contains a value, not even of nested transactions', () => {
+  it('never contains a value, not even of nested transactions', async () => {
     const secret = bytes('SECRET');
     const op: fc.Arbitrary<object> = fc.letrec<{ op: object; txn: object }>((tie) => ({
       op: fc.oneof(
@@ -174,7 +174,7 @@ describe('a request as text', () => {
         failure: fc.array(tie('op'), { maxLength: 2 }),
       }),
     })).op;
-    fc.assert(
+    await fc.assert(
       fc.property(op, (nested) => {
         const request = rpc.TxnRequest.fromPartial({ success: [nested as never] });
         const sent = Buffer.from(rpc.TxnRequest.encode(request).finish()).toString('latin1');

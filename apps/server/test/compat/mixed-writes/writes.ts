@@ -1,5 +1,5 @@
 /** Random writes of every kind, with unusual values. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Message } from './encodings.js';
 
 /** A write that is known to harm a cluster if that server receives it. The guides for a move name these cases. */

@@ -27,7 +27,7 @@ class MessageBoundaries {
 
   add(payload: Buffer): void {
     if (payload.length === 0) this.hasEmptyFrame = true;
-    for (let at = 0; at < payload.length; ) {
+    for (let at = 0; at < payload.length;) {
       if (at > 0 && !this.isMidMessage) this.hasSharedFrame = true;
       if (this.#prefix.length < 5) {
         if (this.#prefix.push(payload[at++]!) < 5) continue;

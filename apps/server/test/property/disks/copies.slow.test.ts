@@ -9,7 +9,7 @@ import { rpc } from '@kontiki/proto';
 import { type Random, SeededRandom, toLatin1 } from '@kontiki/std';
 import { MemoryFileSystem } from '@kontiki/std/testing';
 import { OPTIONS, start, time } from '@kontiki-tools/sim';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { LocalMember } from '../../../src/member/local-member.js';
 import { asEtcd, asFormat1, copyAtOnce, copyStepwise, type Files, putOver } from './copy-files.js';
@@ -181,7 +181,7 @@ it('a copy that is put back starts with a state that the member had, wherever et
   const numRuns = Number(process.env['KONTIKI_HISTORIES'] ?? 20);
   let starts = 0;
   await fc.assert(
-    fc.asyncProperty(fc.noShrink(fc.nat()), async (seed) => {
+    fc.property(fc.noShrink(fc.nat()), async (seed) => {
       const history = new History(seed);
       await history.run();
       starts += history.starts;

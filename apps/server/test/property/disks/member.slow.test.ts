@@ -4,7 +4,7 @@
  *
  * `KONTIKI_HISTORIES` sets how many histories are tried: 500 take some minutes.
  */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { FAULTS, type Fault } from './faults.js';
 import { MemberHistory } from './member-history.js';
@@ -13,7 +13,7 @@ it('a member keeps what it acknowledged, whatever its disk does', async () => {
   const counts = Object.fromEntries(FAULTS.map((fault) => [fault, 0])) as Record<Fault, number>;
   let acknowledged = 0;
   await fc.assert(
-    fc.asyncProperty(fc.noShrink(fc.nat()), async (seed) => {
+    fc.property(fc.noShrink(fc.nat()), async (seed) => {
       acknowledged += await new MemberHistory(seed, FAULTS, counts).run();
     }),
     { numRuns: Number(process.env['KONTIKI_HISTORIES'] ?? 10), endOnFailure: true },

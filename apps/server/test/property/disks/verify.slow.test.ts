@@ -6,7 +6,7 @@ import { verifyFiles } from '@kontiki/datadir/testing';
 import { SeededRandom } from '@kontiki/std';
 import { MemoryFileSystem } from '@kontiki/std/testing';
 import { OPTIONS, start, time, withWal } from '@kontiki-tools/sim';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, expect, it } from 'vitest';
 import { exportSnapshot, photograph } from './disk-states.js';
 import { Promises } from './promises.js';
@@ -79,7 +79,7 @@ it('a sound directory has no findings, and the progress reaches its end', async 
 
 it('a flipped bit in any byte of any file is found, in that file only', async () => {
   await fc.assert(
-    fc.asyncProperty(places, fc.nat(7), async ({ path, at }, bit) => {
+    fc.property(places, fc.nat(7), async ({ path, at }, bit) => {
       const disk = copy();
       disk.alter(path, (bytes) => bytes.with(at, bytes[at]! ^ (1 << bit)));
       const { findings } = await verify(disk);
@@ -92,7 +92,7 @@ it('a flipped bit in any byte of any file is found, in that file only', async ()
 
 it('a file that is cut at any byte is found, unless the member starts with all its data', async () => {
   await fc.assert(
-    fc.asyncProperty(places, async ({ path, at }) => {
+    fc.property(places, async ({ path, at }) => {
       const disk = copy();
       disk.alter(path, (bytes) => bytes.slice(0, at));
       const { findings } = await verify(disk);

@@ -5,7 +5,7 @@ import type { FileBackend } from '@kontiki/mvcc/files';
 import { markScheduled, NaiveStore } from '@kontiki/mvcc/internal';
 import { openMemoryBackend } from '@kontiki/mvcc/testing';
 import { ManualClock } from '@kontiki/std/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { streamDatabaseOf } from '../../snapshot/snapshot-file.js';
 
 /** What is done to a store; a compaction may end with the process. */

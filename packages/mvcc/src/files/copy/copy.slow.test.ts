@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { crc32 } from 'node:zlib';
 import { Deferred, toLatin1 } from '@kontiki/std';
 import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import {
   type CopyResult,
@@ -106,7 +106,7 @@ const flipAt = (at: number) => (bytes: Buffer) => {
 it('has the content of the view after any interruptions, damage and changes of the sender, and can be written to', async () => {
   const attempt = fc.record({ sender: fc.nat(1), steps, isCut: fc.boolean(), at: fc.nat() });
   await fc.assert(
-    fc.asyncProperty(steps, fc.array(attempt, { maxLength: 3 }), steps, steps, async (first, failed, beside, after) => {
+    fc.property(steps, fc.array(attempt, { maxLength: 3 }), steps, steps, async (first, failed, beside, after) => {
       // Their files have equal names and sizes, and other content.
       const senders = [await new Store().open(), await new Store().open()];
       senders[1]!.fill = 1;
@@ -205,16 +205,16 @@ it('without its last segment, opens only at a commit of the sender', async () =>
   await expect(opening).rejects.toMatchObject({ code: 'CORRUPT' });
 });
 
-it('checks frames in chunks of any size', () => {
+it('checks frames in chunks of any size', async () => {
   const bodies = fc.array(fc.uint8Array({ maxLength: 30 }), { minLength: 1, maxLength: 5 });
-  fc.assert(
+  await fc.assert(
     fc.property(bodies, fc.integer({ min: 1, max: 40 }), fc.option(fc.nat()), (all, chunkBytes, flipped) => {
       const frames = all.map((body) => createFrame(2, body, (bytes) => crc32(bytes)));
       const bytes = Buffer.concat(frames);
       const soundBytes = flipped === null ? bytes.length : flipped % bytes.length;
       if (flipped !== null) flipAt(flipped)(bytes);
       const checker = new FrameChecker((chunk, before = 0) => crc32(chunk, before));
-      for (let at = 0; at < bytes.length && checker.add(bytes.subarray(at, at + chunkBytes)); ) at += chunkBytes;
+      for (let at = 0; at < bytes.length && checker.add(bytes.subarray(at, at + chunkBytes));) at += chunkBytes;
       const ends = frames.map((_, i) => Buffer.concat(frames.slice(0, i + 1)).length);
       expect(checker.validBytes).toBe(ends.findLast((end) => end <= soundBytes) ?? 0);
     }),

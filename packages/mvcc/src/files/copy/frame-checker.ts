@@ -25,7 +25,7 @@ export class FrameChecker {
   /** @returns false if a frame is damaged. Must not be called again then. */
   add(chunk: Uint8Array): boolean {
     const header = this.#header;
-    for (let at = 0; at < chunk.length; ) {
+    for (let at = 0; at < chunk.length;) {
       const start = at + Math.max(0, CHECKSUM_BYTES - this.#seenBytes);
       while (this.#seenBytes < FRAME_HEADER_BYTES && at < chunk.length) header[this.#seenBytes++] = chunk[at++]!;
       const frameBytes = FRAME_HEADER_BYTES + uint32At(header, CHECKSUM_BYTES);

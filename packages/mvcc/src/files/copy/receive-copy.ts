@@ -85,7 +85,7 @@ export async function receiveCopy(
       writer.start(file, frames.validBytes);
       try {
         if (present.has(name)) await file.truncate(frames.validBytes);
-        for (let left = sizeBytes - frames.validBytes, isSound = true; left > 0 && isSound; ) {
+        for (let left = sizeBytes - frames.validBytes, isSound = true; left > 0 && isSound;) {
           const chunk = await stream.next(left);
           isSound = frames.add(chunk);
           left -= chunk.length;
@@ -153,7 +153,7 @@ class CopyStream {
   }
 
   async #fill(bytes: Uint8Array, from: number): Promise<Uint8Array> {
-    for (let at = from; at < bytes.length; ) {
+    for (let at = from; at < bytes.length;) {
       const chunk = await this.next(bytes.length - at);
       bytes.set(chunk, at);
       at += chunk.length;

@@ -21,7 +21,7 @@ export class SyncedWriter {
 
   /** Copies the bytes. Rejects if an earlier batch has failed. */
   async add(bytes: Uint8Array): Promise<void> {
-    for (let at = 0; at < bytes.length; ) {
+    for (let at = 0; at < bytes.length;) {
       const piece = bytes.subarray(at, at + BATCH_BYTES - this.#collectedBytes);
       this.#collecting.set(piece, this.#collectedBytes);
       this.#collectedBytes += piece.length;

@@ -1,5 +1,5 @@
 import type { Clock } from '@kontiki/std';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { TimeSlicer } from '../../time-slicer.js';
 import { PendingCommit } from '../commits/pending-commit.js';
@@ -38,7 +38,7 @@ const writes = fc.array(
 describe('a commit', () => {
   it('has the last write of each row, and is encoded in time slices into the size that was known before', async () => {
     await fc.assert(
-      fc.asyncProperty(writes, async (list) => {
+      fc.property(writes, async (list) => {
         const pending = new PendingCommit();
         const last = new Map<string, RowWrite>();
         for (const write of list) {

@@ -99,7 +99,7 @@ export function firstExtentFrom(extents: readonly Extent[], main: number): numbe
 
 /** Checks all frames in `bytes`, which were read from `position` of a file. Throws `CORRUPT`. */
 export function checkFrames(bytes: Uint8Array, path: string, position: number, checksum: Checksum): void {
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const frame = frameAt(bytes, at, checksum);
     if (frame === undefined) throw new MvccError('CORRUPT', `${path} is damaged at byte ${position + at}`);
     at = frame.end;

@@ -22,7 +22,7 @@ export async function* readFrameChunks(
   checksum: Checksum,
 ): AsyncGenerator<FrameChunk, void, undefined> {
   let buffer = new Uint8Array(Math.min(CHUNK_BYTES, end - start));
-  for (let position = start; position + FRAME_HEADER_BYTES <= end; ) {
+  for (let position = start; position + FRAME_HEADER_BYTES <= end;) {
     const bytes = buffer.subarray(0, await file.read(buffer.subarray(0, end - position), position));
     const frames: Frame[] = [];
     for (let frame = frameAt(bytes, 0, checksum); frame !== undefined; frame = frameAt(bytes, frame.end, checksum)) {

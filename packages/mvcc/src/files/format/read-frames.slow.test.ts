@@ -1,5 +1,5 @@
 import { MemoryFileSystem } from '@kontiki/std/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { createFrame, FRAME_HEADER_BYTES, INDEX_PART } from './frame.js';
 import { readFrames } from './read-frames.js';
@@ -8,7 +8,7 @@ const lengths = fc.oneof({ weight: 8, arbitrary: fc.nat(3_000) }, { weight: 1, a
 
 it('frames are aligned, and those that are kept do not change', () =>
   fc.assert(
-    fc.asyncProperty(fc.array(fc.tuple(lengths, fc.boolean()), { minLength: 1 }), async (list) => {
+    fc.property(fc.array(fc.tuple(lengths, fc.boolean()), { minLength: 1 }), async (list) => {
       const frames = list.map(([length], i) => createFrame(INDEX_PART, new Uint8Array(length).fill(i + 1), () => 0));
       const file = await new MemoryFileSystem().open('/index', 'create');
       await file.write(frames, 0);

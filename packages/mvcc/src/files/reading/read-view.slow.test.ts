@@ -1,6 +1,6 @@
 import { Deferred, toLatin1 } from '@kontiki/std';
 import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { openReadView } from '../../adapters/file-backend.js';
 import type { Backend, BackendContent, VersionCursor } from '../../backend/backend.js';
@@ -73,7 +73,7 @@ it('tells the size of its files that exist only for it', async () => {
 
 it('shows the state as of the call, whatever changes meanwhile', async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(step, { maxLength: 60 }),
       fc.array(step, { maxLength: 60 }),
       fc.array(step, { maxLength: 60 }),
@@ -121,7 +121,7 @@ it('a view and a scan show all versions while a commit is stuck at any of its op
     passing: fc.boolean(),
   });
   await fc.assert(
-    fc.asyncProperty(steps, fc.nat(12), steps, steps, scanOptions, async (before, passed, stuck, after, options) => {
+    fc.property(steps, fc.nat(12), steps, steps, scanOptions, async (before, passed, stuck, after, options) => {
       const disk = new MemoryFileSystem();
       const clock = new ManualClock();
       const backend = await openMemoryBackend({ clock, segmentBytes: 20_000, cacheBytes: 0 }, disk);

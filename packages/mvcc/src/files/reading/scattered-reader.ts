@@ -134,7 +134,7 @@ export class ScatteredReader {
     if (length === extent.bytes) segment.layouts.record(extent, bytes);
     if (whole?.extents.has(extent) && whole.take(extent, bytes)) return;
     const versions = new FileVersionCursor(buffer, at, at + length);
-    for (let index = piece.first; index < end && versions.next(); ) {
+    for (let index = piece.first; index < end && versions.next();) {
       for (; index < end && ordinals[index]! <= versions.ordinal; index++) {
         if (ordinals[index] === versions.ordinal) take(index, versions);
       }

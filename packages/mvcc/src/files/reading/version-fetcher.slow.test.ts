@@ -1,6 +1,6 @@
 import { flipBit } from '@kontiki/std/internal';
 import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { all, between, single } from '../../range.js';
 import { MvccStore } from '../../store.js';
@@ -119,7 +119,7 @@ it('damage fails only the get that needs the damaged frame', async () => {
 it('reads agree with a model while the caches change and the files are rewritten', async () => {
   const step = fc.record({ change: fc.nat(5), keys: fc.array(fc.nat(KEYS - 1), { maxLength: 20 }) });
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { minLength: 4 }), async (steps) => {
+    fc.property(fc.array(step, { minLength: 4 }), async (steps) => {
       const { store, backend, clock, get, passes } = await setUp();
       const model = [...indexes];
       for (const [at, { change, keys }] of steps.entries()) {

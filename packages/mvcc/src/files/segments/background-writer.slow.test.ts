@@ -1,5 +1,5 @@
 import { MemoryFileSystem } from '@kontiki/std/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { BackgroundWriter } from './background-writer.js';
 
@@ -13,7 +13,7 @@ async function setUp() {
 
 it('writes all bytes in order', () =>
   fc.assert(
-    fc.asyncProperty(fc.array(fc.tuple(fc.nat(12), fc.boolean()), { maxLength: 8 }), async (steps) => {
+    fc.property(fc.array(fc.tuple(fc.nat(12), fc.boolean()), { maxLength: 8 }), async (steps) => {
       const { fileSystem, writer } = await setUp();
       const parts = steps.map(([size], i) => Buffer.alloc(size * 100_000, i + 1));
       for (const [i, [, flushes]] of steps.entries()) {

@@ -33,7 +33,7 @@ export class LayoutRecorder {
     for (let at = 0, i = 0; at < bytes.length; i++) {
       const end = at + FRAME_HEADER_BYTES + uint32At(bytes, at + 4);
       const before = lengths.length;
-      for (const versions = new FileVersionCursor(bytes, at, end); versions.next(); ) {
+      for (const versions = new FileVersionCursor(bytes, at, end); versions.next();) {
         lengths.push(versions.end - versions.start);
         if (hasGaps) ordinals.push(versions.ordinal - extent.ordinal);
       }

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Extent } from '../format/extent.js';
 import { Segment } from './segment.js';

@@ -62,7 +62,7 @@ export class Segment {
     const firsts = this.#firstOrdinals;
     while (firsts.length < extents.length) firsts.push(extents[firsts.length]!.ordinal);
     let low = 0;
-    for (let high = firsts.length; low < high; ) {
+    for (let high = firsts.length; low < high;) {
       const middle = (low + high) >>> 1;
       if (firsts[middle]! <= ordinal) low = middle + 1;
       else high = middle;

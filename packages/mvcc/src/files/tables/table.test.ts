@@ -1,5 +1,5 @@
 import { fromLatin1, toLatin1 } from '@kontiki/std';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { type Row, Table } from './table.js';
 
@@ -12,7 +12,7 @@ function naiveRows(twin: Map<string, string>, start = '', end?: string) {
     .sort(([a], [b]) => (a < b ? -1 : 1));
 }
 
-it('has the same rows as a sorted map, and so have its snapshots of earlier states', () => {
+it('has the same rows as a sorted map, and so have its snapshots of earlier states', async () => {
   const character = fc.constantFrom('', 'a', 'b', '\0', '\xff');
   const key = fc.array(character, { maxLength: 4 }).map((parts) => parts.join(''));
   const value = fc.oneof(
@@ -20,7 +20,7 @@ it('has the same rows as a sorted map, and so have its snapshots of earlier stat
     fc.integer({ min: 0, max: 300 }).map((n) => 'v'.repeat(n)),
   );
   const step = fc.tuple(fc.constantFrom('set', 'set', 'set', 'delete', 'look'), key, value);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 300 }), (steps) => {
       const table = new Table();
       const twin = new Map<string, string>();

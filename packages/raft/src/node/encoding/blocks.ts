@@ -44,7 +44,7 @@ export class BlockReader {
 
   async #take(count: number): Promise<Uint8Array> {
     const parts = this.#buffered.length > 0 ? [this.#buffered] : [];
-    for (let length = this.#buffered.length; length < count; ) {
+    for (let length = this.#buffered.length; length < count;) {
       const next = await this.#chunks.next();
       if (next.done === true) throw new RaftError('LOG_LOST', 'the snapshot has no content where more is expected');
       parts.push(next.value);

@@ -10,7 +10,7 @@ describe('FrameReader', () => {
       const stream = concat(contents.map(frame));
       const reader = new FrameReader(50);
       const found: Uint8Array[] = [];
-      for (let at = 0; at < stream.length; ) {
+      for (let at = 0; at < stream.length;) {
         const end = at + 1 + random.int(80);
         for (const content of reader.read(stream.subarray(at, end))) found.push(content.slice());
         at = end;

@@ -109,7 +109,7 @@ export class MemberChanges {
     const connections = this.#promoting.get(id);
     this.#promoting.set(id, (connections ?? 0) + 1);
     if (connections !== undefined) return;
-    for (let isDue = true; isDue && identity.isToPromote(id); ) {
+    for (let isDue = true; isDue && identity.isToPromote(id);) {
       const before = this.#promoting.get(id);
       isDue = await this.make({ action: 'addVoter', node: id }, '').then(
         () => false,

@@ -46,7 +46,7 @@ export async function* readFramedFile(
   const file = await fileSystem.open(path, 'read');
   try {
     const frames = new FrameReader(CHUNK_BYTES);
-    for (let position = 0; ; ) {
+    for (let position = 0; ;) {
       const buffer = new Uint8Array(CHUNK_BYTES);
       const count = await file.read(buffer, position);
       if (count === 0) throw new RaftError('LOG_LOST', `the snapshot ${path} is incomplete`);

@@ -5,7 +5,7 @@ const { basename } = require('node:path');
 const { getRawAsset } = require('node:sea');
 const { Script } = require('node:vm');
 
-// Node 24 renames the process to `MainThread`, which hides it from `pgrep` and `start-stop-daemon`. Setting
+// Node renames the process to `MainThread`, which hides it from `pgrep` and `start-stop-daemon`. Setting
 // `process.title` would also erase the arguments that `ps` shows.
 try {
   writeFileSync('/proc/self/comm', basename(process.argv0));

@@ -171,7 +171,7 @@ export class PodWorker {
     const { httpGet, periodSeconds, timeoutSeconds, failureThreshold } = probe;
     const { containerPort } = container.ports!.find(({ name }) => name === httpGet.port)!;
     const url = `http://${hostAndPort(this.#sandbox.address, containerPort)}${httpGet.path}`;
-    for (let failures = 0; !ended.aborted; ) {
+    for (let failures = 0; !ended.aborted;) {
       const options = { headers: { connection: 'close' }, signal: AbortSignal.timeout(timeoutSeconds * 1000) };
       // No response is a failure like any other.
       const response = await fetch(url, options).catch(() => undefined);

@@ -100,7 +100,7 @@ export const outgrowMemory: Scenario = async (plane, store, _, step, workspace) 
   );
   await checkedStep('the namespace is deleted', async () => {
     await plane.api.call('DELETE', NAMESPACE);
-    for (let left = SECRETS; left > 0; ) {
+    for (let left = SECRETS; left > 0;) {
       const before = left;
       await until('Secrets are deleted', async () => (left = await countSecrets(store)) < before);
     }

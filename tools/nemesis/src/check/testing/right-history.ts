@@ -1,5 +1,6 @@
 import type { WatchTrace } from '@kontiki/sim';
-import fc, { type Arbitrary } from 'fast-check';
+import type { Arbitrary } from 'fast-check';
+import * as fc from 'fast-check';
 import { eventOf } from '../check-watches.js';
 import type { Attempt, Commit, Evidence, LeaseReading, Read, Snapshot } from '../evidence.js';
 import { apply, effects, keysOf, type State, type Write } from '../store.js';

@@ -1,5 +1,5 @@
 import type { Entry, Persist, RecoveredLog } from '@kontiki/raft';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { itemsOf, LogImage } from './log-image.js';
 import { LogMirror } from './log-mirror.js';
@@ -50,8 +50,8 @@ const histories = fc
   });
 
 describe('a mirror of a log', () => {
-  it('accepts every possible result of a crash: all durable items, and any first part of the others', () => {
-    fc.assert(
+  it('accepts every possible result of a crash: all durable items, and any first part of the others', async () => {
+    await fc.assert(
       fc.property(histories, fc.nat(), fc.nat(), (batches, doneSeed, keptSeed) => {
         const mirror = new LogMirror();
         for (const each of batches) mirror.write(each);

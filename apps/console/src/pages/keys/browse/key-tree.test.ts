@@ -1,5 +1,5 @@
 import type { Key } from '@kontiki/transfer';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { KeyTree, type ListFolder, type TreeRow } from './key-tree.js';
 
@@ -59,7 +59,7 @@ describe('a tree of keys', () => {
   it('has every key once, in the folders of its name, whatever the pages are', async () => {
     const key = fc.string({ unit: fc.constantFrom('a', 'b', '/', '\xff'), minLength: 1, maxLength: 6 });
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.uniqueArray(key, { maxLength: 40 }),
         fc.constantFrom('/', '//', ''),
         fc.integer({ min: 1, max: 5 }),

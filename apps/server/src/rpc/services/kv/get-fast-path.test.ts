@@ -2,7 +2,7 @@ import { MvccStore, single } from '@kontiki/mvcc';
 import { openMemoryBackend } from '@kontiki/mvcc/testing';
 import { rpc } from '@kontiki/proto';
 import { ManualClock } from '@kontiki/std/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Reader } from '../../../consensus/read-barrier.js';
 import type { MemberParts } from '../../../member-parts.js';
@@ -97,9 +97,9 @@ const messages = fc.oneof(
   fc.tuple(requests, fc.nat(3)).map(([request, cut]) => request.subarray(0, request.length - cut)),
 );
 
-it('the fast path of a get has the same effect as its handler', () => {
+it('the fast path of a get has the same effect as its handler', async () => {
   let matched = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(messages, situations, (message, situation) => {
       const { outcome, fastPath, handler } = world(situation, message);
       if (!fastPath.matches(message)) return;

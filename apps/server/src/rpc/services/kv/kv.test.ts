@@ -4,7 +4,7 @@ import { rpc } from '@kontiki/proto';
 import { header, toRangeOptions } from '@kontiki/rules';
 import { EMPTY, noopHistogram } from '@kontiki/std';
 import { ManualClock } from '@kontiki/std/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Waiter } from '../../../apply/waiter.js';
 import type { MemberParts } from '../../../member-parts.js';
@@ -97,7 +97,7 @@ const range: fc.Arbitrary<rpc.RangeRequest> = fc.record({
 describe('a response from stored bytes is equal to an encoded one', () => {
   it('for any range, including errors', () =>
     fc.assert(
-      fc.asyncProperty(range, async (request) => {
+      fc.property(range, async (request) => {
         const general = (): string => {
           const { kvs, more, count, revision } = store.range(
             fromEtcd(request.key, request.rangeEnd),
@@ -119,7 +119,7 @@ describe('a response from stored bytes is equal to an encoded one', () => {
 
   it('for an operation with any fields', () =>
     fc.assert(
-      fc.asyncProperty(revision, fc.uint8Array(), async (revision, value) => {
+      fc.property(revision, fc.uint8Array(), async (revision, value) => {
         const prevKv = { key: bytes('k'), value, createRevision: 1, modRevision: 2, version: 3, lease: 4n };
         const answered = answer('put', rpc.PutRequest.create({ key: bytes('k') }));
         const fields = rpc.PutResponse.encode({ header: undefined, prevKv }).finish();

@@ -5,7 +5,7 @@ import { rpc } from '@kontiki/proto';
 import { type EncodedParts, HeaderField, header, toRangeOptions } from '@kontiki/rules';
 import { concat, EMPTY } from '@kontiki/std';
 import { ManualClock } from '@kontiki/std/testing';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, expect, it } from 'vitest';
 import type { MemberParts } from '../../../member-parts.js';
 import { CompactionHolds } from '../../../reads/compaction-holds.js';
@@ -94,7 +94,7 @@ const request: fc.Arbitrary<rpc.RangeRequest> = fc
 
 it('is equal to the response of Range when merged, for any size of the parts', () =>
   fc.assert(
-    fc.asyncProperty(request, fc.integer({ min: 1, max: 500 }), async (query, maxBytes) => {
+    fc.property(request, fc.integer({ min: 1, max: 500 }), async (query, maxBytes) => {
       const answer = rpc.RangeResponse.encode(merged(await ask(query, maxBytes))).finish();
       expect(Buffer.from(answer)).toEqual(Buffer.from(rpc.RangeResponse.encode(whole(query)).finish()));
     }),
@@ -160,7 +160,7 @@ it('a sort target without an order gives what a range gives', async () => {
     countOnly: fc.boolean(),
   });
   await fc.assert(
-    fc.asyncProperty(requests, fc.constantFrom(1, 100, 10_000), async (options, maxBytes) => {
+    fc.property(requests, fc.constantFrom(1, 100, 10_000), async (options, maxBytes) => {
       const request = rpc.RangeRequest.fromPartial({ key: bytes('k'), rangeEnd: bytes('l'), ...options });
       expect(merged(await ask(request, maxBytes))).toEqual(whole(request));
     }),

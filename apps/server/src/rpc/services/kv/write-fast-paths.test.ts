@@ -1,6 +1,6 @@
 import { rpc } from '@kontiki/proto';
 import { EMPTY, noopHistogram } from '@kontiki/std';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { MemberParts } from '../../../member-parts.js';
 import { immediatePlans, immediateScheduler } from '../../../testing/immediate-scheduler.js';
@@ -72,9 +72,9 @@ describe('the fast path of a write', () => {
   it.each([
     { name: 'put' as const, type: rpc.PutRequest, requests: put as fc.Arbitrary<object> },
     { name: 'txn' as const, type: rpc.TxnRequest, requests: txn as fc.Arbitrary<object> },
-  ])('has the same effect as its handler: $name', ({ name, type, requests }) => {
+  ])('has the same effect as its handler: $name', async ({ name, type, requests }) => {
     let quick = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(requests, room, (request, bytes) => {
         const message = type.encode(type.fromPartial(request as never) as never).finish();
         const call = { message } as UnaryCall;

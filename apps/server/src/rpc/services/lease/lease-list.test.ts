@@ -1,5 +1,5 @@
 import { rpc } from '@kontiki/proto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { encodeLeaseList } from './lease-list.js';
 

@@ -1,6 +1,6 @@
 import { kv, rpc } from '@kontiki/proto';
 import { compare, fromLatin1 } from '@kontiki/std';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Candidates } from './candidates.js';
 
@@ -29,7 +29,7 @@ it('finds the leader and the place of each key like a sorted list of all candida
   const entry = fc.tuple(fc.integer({ min: 1, max: 999 }), fc.integer({ min: 1, max: 9 }), fc.boolean());
   const drawn = fc.uniqueArray(entry, { selector: ([lease]) => lease, maxLength: 60, size: 'max' });
   return fc.assert(
-    fc.asyncProperty(drawn, async (fields) => {
+    fc.property(drawn, async (fields) => {
       const entries = fields.map((each) => entryOf(...each));
       const { candidates } = setUp(entries);
       const queue = entries

@@ -132,7 +132,7 @@ export class Candidates {
     for (;;) {
       let page: rpc.RangeResponse | undefined = await this.#calls.ask(range, request);
       const header = page.header!;
-      for (let kept: readonly kv.KeyValue[] = []; page !== undefined; ) {
+      for (let kept: readonly kv.KeyValue[] = []; page !== undefined;) {
         kept = select(this.#sorted([...kept, ...page.kvs]));
         if (!page.more) return { header, kept };
         const key = fromLatin1(`${toLatin1(page.kvs.at(-1)!.key)}\0`);
