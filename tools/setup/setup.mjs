@@ -55,6 +55,7 @@ if (process.env.npm_lifecycle_event === 'prepare') {
 process.chdir(fileURLToPath(new URL('../..', import.meta.url)));
 checkPath([delimiter], 'PATH cannot name the build tools');
 if (program === 'vitest') checkPath(['#', '?', '%'], 'Vitest cannot load tests');
+const { packageManager } = JSON.parse(read('package.json'));
 const programs = ['.setup', '.'].map((folder) => join(process.cwd(), folder, 'node_modules', '.bin'));
 process.env.PATH = [...programs, process.env.PATH].join(delimiter);
 process.env.TURBO_TELEMETRY_DISABLED = '1';
@@ -127,15 +128,14 @@ function stopWithParent() {
 /** Installs the pinned version of pnpm into `.setup`, through npm. */
 async function installPnpm() {
   const stampFile = '.setup/node_modules/.kontiki-installed';
-  const wanted = JSON.parse(read('package.json')).packageManager;
-  if (read(stampFile) === wanted) return;
+  if (read(stampFile) === packageManager) return;
   console.log('Installing pnpm into .setup ...');
   // npm would accept a package that was only partly unpacked.
   for (const path of [stampFile, '.setup/node_modules', '.setup/package-lock.json']) remove(path);
   mkdirSync('.setup', { recursive: true });
   writeFileSync('.setup/package.json', '{ "private": true }\n');
-  await run('npm', ['install', '--prefix', '.setup', '--no-audit', '--no-fund', '--loglevel=error', wanted]);
-  writeFileSync(stampFile, wanted);
+  await run('npm', ['install', '--prefix', '.setup', '--no-audit', '--no-fund', '--loglevel=error', packageManager]);
+  writeFileSync(stampFile, packageManager);
 }
 
 /** Installs dependencies unless a complete installation in this folder matches the manifests and has all that are needed. */
@@ -146,8 +146,9 @@ async function installDependencies(needed) {
   // What was there before stays there. Without a stamp, someone may have run pnpm directly.
   const kept = hash === '' && existsSync('node_modules/.modules.yaml') ? 'tools' : present;
   const level = levels[Math.max(levels.indexOf(needed), levels.indexOf(kept))];
-  // pnpm writes absolute paths into the scripts of `.bin`, and on Windows into its links.
-  const here = hashOf([realpathSync.native('.')]);
+  // pnpm writes absolute paths into the scripts of `.bin`, and on Windows into its links. With a filter, it refuses to
+  // replace what another major version has installed.
+  const here = hashOf([realpathSync.native('.'), packageManager]);
   // `npm install` leaves links to dist/git, under the names of our packages, and pnpm would keep them.
   const isUsable = location === here && !existsSync('node_modules/.package-lock.json');
   if (isUsable && hash === manifestsHash() && present === level) return;
