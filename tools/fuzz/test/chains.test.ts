@@ -8,7 +8,7 @@ import { ourVerdict, verdictsOfGo } from '../src/chains/verdicts.js';
 const seed = Number(process.env['KONTIKI_SEED'] ?? randomInt(2 ** 31));
 const length = Number(process.env['KONTIKI_CHAINS'] ?? 500);
 /** The release that builds etcd 3.7. Others have slightly different rules. */
-const hasGo = String(spawnSync('go', ['version']).stdout).includes(' go1.26');
+const hasGo = String(spawnSync('go', ['version']).stdout).includes(' go1.27');
 
 it.skipIf(!hasGo)('the verifier accepts no chain that Go rejects, and is stricter only in known cases', () => {
   const random = new SeededRandom(seed);

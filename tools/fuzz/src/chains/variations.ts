@@ -107,7 +107,7 @@ export const NAME_FORMS: readonly {
   {
     names: [
       ...names(addresses(`0a000001 0a000009 7f000001 0a0000 ${'00'.repeat(15)}01`)),
-      ...stricter(names(addresses(`${MAPPED}0a000001`))),
+      ...names(addresses(`${MAPPED}0a000001`)),
     ],
     constraints: [
       ...single(
@@ -230,8 +230,10 @@ export const TOPICS: Readonly<Record<string, readonly Variation[]>> = {
   ],
   nameEncodings: [
     ...subjects(
-      '130161 13022a26 13015f 130140 1401e4 160161 1601e4 120131 120161 1e020061 1e02ffff 1c0400000061 0c02c3a4 0c01ff 0c03610062 0c810161 03020001',
+      '130161 13022a26 13015f 130140 1401e4 160161 1601e4 120131 120161 1e020061 1e02ffff 0c02c3a4 0c01ff 0c03610062 0c810161',
     ),
+    // Go accepts values of other types than its strings, but does not read them as names.
+    ...stricter(subjects('1c0400000061 03020001')),
     set('empty subject', { subject: seq() }),
     ...[text(0x13, 'ca0'), ...texts(Tag.Utf8String, 'CA0 ca0')].map((name) =>
       set(`issuer ${name.toString('hex')}`, { issuer: nameOf(name) }),
