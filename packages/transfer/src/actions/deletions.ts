@@ -1,5 +1,6 @@
 import type { Key } from '../bytes.js';
-import { CompactedError, KeysHistory } from '../history/replay.js';
+import { ContinuedWatches } from '../history/continued-watches.js';
+import { CompactedError, type History, KeysHistory } from '../history/replay.js';
 import type { Store } from '../store.js';
 import type { Plan, Step } from './plan.js';
 
@@ -14,13 +15,20 @@ export class Deletions {
   isComplete: boolean = true;
   readonly #keys: ReadonlySet<Key>;
   readonly #history: KeysHistory;
+  readonly #watches: ContinuedWatches;
   #readUntil: number;
   /** Whether the response to the last write has shown that there is nothing to read. */
   #isCurrent = false;
 
   constructor(store: Store, { untouchedAt, steps }: Plan) {
     this.#keys = new Set(untouchedAt === undefined ? [] : steps.filter(mustBeUntouched).map(({ key }) => key));
-    this.#history = new KeysHistory(store, this.#keys);
+    this.#watches = new ContinuedWatches(store);
+    const history: History & Pick<Store, 'range'> = {
+      range: (from, end, options) => store.range(from, end, options),
+      hasExactProgress: async () => (await store.hasExactProgress?.()) ?? true,
+      watch: (range, first) => this.#watches.watch(range, first),
+    };
+    this.#history = new KeysHistory(history, this.#keys);
     this.#readUntil = untouchedAt ?? 0;
   }
 
@@ -46,6 +54,11 @@ export class Deletions {
       [this.isComplete, this.#readUntil] = [false, error.oldest];
       return this.read();
     }
+  }
+
+  /** Ends its watch. */
+  close(): Promise<void> {
+    return this.#watches.close();
   }
 }
 

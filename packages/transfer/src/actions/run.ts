@@ -141,6 +141,7 @@ class Run {
     }
     // A failure of the check is part of the report: `changedSince` is `undefined` then.
     const changedSince = await this.#verify().catch(() => undefined);
+    await this.#deletions.close();
     const leftSteps = this.#left();
     const open = [...leftSteps, ...this.#changed.map(({ step }) => step)];
     const interruption = failure ? 'failed' : this.#mustAsk ? 'changed' : 'stopped';
