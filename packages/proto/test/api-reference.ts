@@ -118,8 +118,8 @@ With \`--grpc-engine=grpc-js\`, Node's HTTP/2 decides what a client may send:
 
 - It ignores DATA after a reset, but closes the connection after most other violations of HTTP/2. Examples are DATA
   after the end of a request, a frame on an unused stream, and an invalid setting.
-- It resets a call that has a wrong \`content-length\`, a header of HTTP/1 connections, or no \`:scheme\` or \`:authority\`.
-  On Node 24, such a call closes its connection.
+- It resets a call, or closes its connection, if the call has a wrong \`content-length\`, a header of HTTP/1
+  connections, or no \`:scheme\` or \`:authority\`.
 - Responses also have the headers \`date\` and \`grpc-encoding: identity\`.`;
 
 /** The text of docs/reference/api.md. */

@@ -6,8 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { freePorts, repositoryRoot, until } from '@kontiki-tools/harness';
 
-/** The last one that runs on Node 20. */
-const VERDACCIO = '6.8.0';
+const VERDACCIO = '6.10.4';
 /** The scope of an owner who does not have `@kontiki`. */
 export const OTHER_SCOPE = '@rehearsal';
 const OUR_NAMES = ['kontiki', 'kontikictl', '@kontiki/*', `${OTHER_SCOPE}/*`];

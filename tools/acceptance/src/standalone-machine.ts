@@ -27,7 +27,7 @@ export class StandaloneMachine {
     else
       await execute(
         'node_modules/.bin/tsx',
-        ['tools/build/src/executable/main.ts', '--output', this.bin, '--node', nodeBinary('24').path],
+        ['tools/build/src/executable/main.ts', '--output', this.bin, '--node', nodeBinary('26').path],
         { cwd },
       );
     linkSync(join(this.bin, 'kontikid'), join(this.bin, 'etcd'));

@@ -12,6 +12,6 @@ export function buildProgram(source: URL): string {
   const folder = fileURLToPath(new URL('../node_modules/.cache', import.meta.url));
   const path = `${folder}/${basename(source.pathname, '.ts')}.mjs`;
   const entryPoints = [fileURLToPath(source)];
-  buildSync({ entryPoints, outfile: path, bundle: true, packages: 'external', target: 'node20', format: 'esm' });
+  buildSync({ entryPoints, outfile: path, bundle: true, packages: 'external', target: 'node26', format: 'esm' });
   return path;
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { message, options, parse, warnings } from '../testing/parse-options.js';
-import { type CommandLineOutcome, type Environment, parseCommandLine } from './parse.js';
+import type { CommandLineOutcome, Environment } from './parse.js';
 
 describe('the command line', () => {
   it('accepts one or two dashes, and a value after = or as the next argument', () => {
@@ -113,19 +113,8 @@ describe('a flag without effect', () => {
   });
 });
 
-describe('ports that other processes share', () => {
-  const start = (version: string, argv = ['--socket-reuse-port']) =>
-    parseCommandLine(argv, {}, () => 'socket-options: {reuse-port: true}', { version, platform: 'linux', arch: 'x64' });
-
-  it.each(['v22.12.0', 'v23.1.0', 'v24.0.0'])('are possible with Node.js %s', (version) => {
-    expect(start(version)).toMatchObject({ kind: 'run', options: { listening: { reusePort: true } } });
-  });
-
-  it.each(['v20.19.0', 'v22.11.0', 'v23.0.0'])('are refused with Node.js %s, and the reason', (version) => {
-    const message = `--socket-reuse-port needs Node.js 22.12 or 23.1, which can set SO_REUSEPORT; this is ${version}`;
-    expect(start(version)).toEqual({ kind: 'fail', message });
-    expect(start(version, ['--config-file=c'])).toEqual({ kind: 'fail', message });
-  });
+it('lets other processes share its ports', () => {
+  expect(options(['--socket-reuse-port'])).toMatchObject({ listening: { reusePort: true } });
 });
 
 describe('tracing, discovery and floods', () => {

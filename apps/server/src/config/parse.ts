@@ -53,12 +53,12 @@ export function parseCommandLine(
   const warnings = [...line.warnings];
   const path = configPath(line.settings, env);
   if ('problem' in path) return fail(path.problem);
-  if (path.value !== '') return fromFile(path.value, line.settings, env, readFile, warnings, runtime);
+  if (path.value !== '') return fromFile(path.value, line.settings, env, readFile, warnings);
 
   const environment = readEnvironment(env, new Set(line.settings.keys()));
   if ('problem' in environment) return fail(environment.problem);
   warnings.push(...environment.warnings);
-  return run(new Map([...environment.settings, ...line.settings]), warnings, 'flags', runtime);
+  return run(new Map([...environment.settings, ...line.settings]), warnings, 'flags');
 }
 
 /** The path of the configuration file that {@link parseCommandLine} reads; undefined if there is none. */
@@ -86,7 +86,6 @@ function fromFile(
   env: Environment,
   readFile: (path: string) => string | Uint8Array,
   warnings: Warning[],
-  runtime: Runtime,
 ): CommandLineOutcome {
   let content: string | Uint8Array;
   try {
@@ -111,7 +110,7 @@ function fromFile(
     });
   }
   warnings.push(...file.warnings);
-  const outcome = run(file.settings, warnings, 'file', runtime);
+  const outcome = run(file.settings, warnings, 'file');
   if (outcome.kind !== 'run') return outcome;
   const { options } = outcome;
   const sources = { path, typed, env };
@@ -122,12 +121,7 @@ function fromFile(
   return { ...outcome, options: { ...options, clustering } };
 }
 
-function run(
-  settings: Settings,
-  warnings: Warning[],
-  source: 'flags' | 'file',
-  { version }: Runtime,
-): CommandLineOutcome {
+function run(settings: Settings, warnings: Warning[], source: 'flags' | 'file'): CommandLineOutcome {
   const merged = merge(settings, warnings);
   if ('problem' in merged) return fail(merged.problem);
   if (lacksAdvertisedUrls(merged.value)) {
@@ -146,9 +140,6 @@ function run(
   if (source === 'flags' && values['v2-deprecation'] === 'not-yet') {
     return fail('invalid value "not-yet" for flag -v2-deprecation: there is no v2 store; remove the flag');
   }
-  if (values['socket-reuse-port'] && !canReusePorts(version)) {
-    return fail(`--socket-reuse-port needs Node.js 22.12 or 23.1, which can set SO_REUSEPORT; this is ${version}`);
-  }
   const options = buildOptions(values, given);
   if (values['log-outputs'].includes(JOURNAL)) {
     warnings.push({ message: 'log lines are written to stderr, which systemd leads to its journal', fields: {} });
@@ -159,12 +150,6 @@ function run(
     warnings: [...warnings, ...configWarnings(values, options)],
     hasDefaultLog: !given.has('log-format') && !given.has('log-outputs'),
   };
-}
-
-/** @param version  of Node.js, such as `v22.12.0` */
-function canReusePorts(version: string): boolean {
-  const [major = 0, minor = 0] = version.slice(1).split('.').map(Number);
-  return major > 23 || (major === 23 && minor >= 1) || (major === 22 && minor >= 12);
 }
 
 function fail(message: string): CommandLineOutcome {

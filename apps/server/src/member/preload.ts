@@ -1,6 +1,5 @@
 /*
- * Loads optional modules at the start. Nothing may be imported later: the installed files may have been replaced by then, and
- * Node before version 24 fails to resolve symlinked packages once the process has accessed a unix socket on the disk.
+ * Loads optional modules at the start. Nothing may be imported later: the installed files may have been replaced by then.
  */
 import { JwtTokens } from '@kontiki/auth/node';
 import type { ServerLogger } from '@kontiki/daemon/log';

@@ -20,14 +20,13 @@ export interface Http2Limits {
   onGoAway(): void;
 }
 
-/** Node ends a connection with an error when its client resets streams faster. Before 22.10 it has no option for this. */
-const FIXED_RESETS = { streamResetBurst: 1_000, streamResetRate: 33 };
-const [MAJOR = 0, MINOR = 0] = process.versions.node.split('.').map(Number);
-const HAS_RESET_OPTIONS = MAJOR > 22 || (MAJOR === 22 && MINOR >= 10);
-/** Node also counts the resets of answered calls, so its limit is above the calls that this engine can answer. */
+/**
+ * Node ends a connection with an error when its client resets streams faster. It also counts the resets of answered
+ * calls, so its limit is above the calls that this engine can answer.
+ */
 const RESET_OPTIONS = { streamResetBurst: 100_000, streamResetRate: 100_000 };
-/** Limits the resets of unanswered calls, or all resets if Node's own limit is fixed. */
-const RESETS = HAS_RESET_OPTIONS ? { streamResetBurst: 10_000, streamResetRate: 1_000 } : FIXED_RESETS;
+/** Limits the resets of unanswered calls. */
+const RESETS = { streamResetBurst: 10_000, streamResetRate: 1_000 };
 /** The rest is for resets that cannot be counted, because they cross the response to a unary call. */
 const USABLE_RESETS = 0.8 * RESETS.streamResetBurst;
 /** Node fails further pings, and grpc-js closes the connection if one of its own fails. */
@@ -90,7 +89,7 @@ function goAwayBeforeResetLimit(session: ServerHttp2Session, { clock, isStreamin
     if (isStream) openStreams++;
     stream.once('close', () => {
       if (isStream) openStreams--;
-      if (HAS_RESET_OPTIONS && stream.headersSent) return;
+      if (stream.headersSent) return;
       if (isStream || stream.rstCode) addResets(1);
     });
     if (openStreams + addResets(0) < USABLE_RESETS) return;

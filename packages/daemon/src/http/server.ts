@@ -117,8 +117,8 @@ export class HttpServer {
         requestTimeout: 0,
         keepAliveTimeout: 0,
         connectionsCheckingInterval: this.#limits.checkIntervalMs,
-        // Node 26 consumes the body of an upgrade request, which `#upgrade` then cannot put back. Node 20 lacks the option.
-        ...{ shouldUpgradeCallback: (request: IncomingMessage) => this.#opensWebSocket(request) },
+        // Node consumes the body of an upgrade request, which `#upgrade` then cannot put back.
+        shouldUpgradeCallback: (request) => this.#opensWebSocket(request),
       },
       (request, response) => this.#serve(request, response),
     );
@@ -147,8 +147,6 @@ export class HttpServer {
       if (this.#sockets.size === 0) this.#closing?.resolve();
     });
     this.#server.emit('connection', socket);
-    // Node 20 goes on reading a paused request if it began with so many bytes that were put back, unless the socket has a listener.
-    if (socket.readableLength >= SHORT_BODY_BYTES) socket.on('data', () => {});
   }
 
   /** Handles a request with the same rules and handlers as those over HTTP/1.1. Never rejects. */

@@ -15,7 +15,7 @@ it('loads from an ES module bundle with the documented externals', () => {
     bundle: true,
     format: 'esm',
     platform: 'node',
-    target: 'node20',
+    target: 'node26',
     write: false,
   });
   const input = outputFiles[0]!.text;

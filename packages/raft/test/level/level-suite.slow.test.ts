@@ -30,7 +30,7 @@ it.for(MODES)("passes abstract-level's suite: %j", { timeout: 900_000 }, async (
     bundle: true,
     format: 'esm',
     platform: 'node',
-    target: 'node20',
+    target: 'node26',
   });
   const args = [outfile, JSON.stringify(options), members, ...(await freePorts(150 * members))].map(String);
   const output = await new Promise<string>((resolve) =>

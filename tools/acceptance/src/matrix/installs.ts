@@ -4,8 +4,8 @@ import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
-import { delimiter, dirname, join } from 'node:path';
-import { freePorts, nodeBinary, repositoryRoot, until } from '@kontiki-tools/harness';
+import { join } from 'node:path';
+import { freePorts, repositoryRoot, until } from '@kontiki-tools/harness';
 import { MODULE_TYPES, writeExamples } from '../examples.js';
 import type { QuickStart } from '../quick-start.js';
 import { readInstallPage, type Usage } from './install-page.js';
@@ -48,7 +48,7 @@ export async function checkInstalls(table: ResultTable, examples: readonly Quick
       // Adding other packages resolves ours again.
       check('installs', await problemOf(project, usage.install.replace(/\S+$/, COMPILER.join(' '))));
       check('no lookup', lookups.splice(0).join(''));
-      await checkUse({ project, usage, examples, check }, manager.isPlugAndPlay);
+      await checkUse({ project, usage, examples, check });
       await shell(project, usage.install.replace(/\S+$/, '@kontiki/absent'));
       check('no lookup', lookups.splice(0).length > 0 ? '' : 'a lookup would not have been noticed');
       rmSync(project.folder, { recursive: true });
@@ -68,7 +68,7 @@ interface Use {
 }
 
 /** Runs the installed server, and uses it with `kontikictl` and the examples. */
-async function checkUse(use: Use, isPlugAndPlay = false): Promise<void> {
+async function checkUse(use: Use): Promise<void> {
   const { usage, check } = use;
   // Without this, npx would fetch a missing program from the registry.
   const project = { ...use.project, env: { ...use.project.env, npm_config_offline: 'true' } };
@@ -98,7 +98,7 @@ async function checkUse(use: Use, isPlugAndPlay = false): Promise<void> {
     for (const command of commands)
       check('kontikictl', await problemOf(project, `${usage.exec} kontikictl ${command}`));
     await writeExamples(project.folder, use.examples, client);
-    await checkImports({ ...use, project }, isPlugAndPlay);
+    await checkImports({ ...use, project });
   } finally {
     process.off('exit', kill);
     kill();
@@ -106,15 +106,13 @@ async function checkUse(use: Use, isPlugAndPlay = false): Promise<void> {
   }
 }
 
-async function checkImports({ project, usage, examples, check }: Use, isPlugAndPlay: boolean): Promise<void> {
+async function checkImports({ project, usage, examples, check }: Use): Promise<void> {
   const options = '--strict --target es2022 --module nodenext --types node';
   check('types', await problemOf(project, `${usage.exec} tsc ${options} module/*.ts commonjs/*.ts`));
   for (const type of MODULE_TYPES) {
-    const newerNode = type === 'commonjs' && isPlugAndPlay ? [dirname(nodeBinary('24').path)] : [];
-    const env = { ...project.env, PATH: [...newerNode, project.env['PATH']].join(delimiter) };
     const load = type === 'module' ? 'import' : 'require';
     const entryPoints = examples.map(({ name }) => `${load}('./${type}/${name}-entry-points.js');`).join('');
-    check(load, await problemOf({ ...project, env }, `${usage.node} --eval "${entryPoints}"`));
+    check(load, await problemOf(project, `${usage.node} --eval "${entryPoints}"`));
   }
   for (const { name, output } of examples) {
     const printed = (await shell(project, `${usage.node} module/${name}.js`)).output;

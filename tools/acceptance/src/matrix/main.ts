@@ -29,8 +29,8 @@ import { readInstallPage } from './install-page.js';
 import { checkInstalls } from './installs.js';
 import { ResultTable } from './table.js';
 
-/** The oldest of the first two that load ES modules with `require`, and the newest of the others. */
-const NODE_VERSIONS = ['20.19.0', '22.12.0', '24', '26'];
+/** The oldest and the newest release. */
+const NODE_VERSIONS = ['26.0.0', '26'];
 const compilers = ['oldest', 'newest'] as const;
 
 const examples = [...publishedLibraries(), 'server'].map(readQuickStart);

@@ -18,8 +18,6 @@ export interface PackageManager {
   readonly program?: () => string;
   /** The files of a project that it reads besides `.npmrc`. They select the registries, and turn off all other requests. */
   readonly files?: (registries: Registries, cache: string) => Readonly<Record<string, string>>;
-  /** It serves packages through a loader, which Node 20 does not use for an ES module that is loaded by `require`. */
-  readonly isPlugAndPlay?: boolean;
 }
 
 export const PACKAGE_MANAGERS: readonly PackageManager[] = [
@@ -40,7 +38,6 @@ export const PACKAGE_MANAGERS: readonly PackageManager[] = [
         tsEnableAutoTypes: false,
       }),
     }),
-    isPlugAndPlay: true,
   },
   {
     name: 'Yarn',

@@ -1,11 +1,4 @@
-import {
-  findEtcd,
-  findEtcdctl,
-  IS_THOROUGH,
-  nodeBinary,
-  repositoryRoot,
-  type ServerProcess,
-} from '@kontiki-tools/harness';
+import { findEtcd, findEtcdctl, repositoryRoot, type ServerProcess } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { checkBundles, MEMBER_SAMPLE } from '../../src/bundle.js';
 import { Installation } from '../../src/installation.js';
@@ -36,10 +29,10 @@ beforeAll(() => {
 }, 600_000);
 afterAll(() => installed?.dispose());
 
-describe.each(IS_THOROUGH ? ['20', '22', '24'] : ['20', '24'])('on Node %s', (version) => {
+describe('the installed server', () => {
   let server: ServerProcess;
   beforeAll(async () => {
-    server = await startInstalled({ kontikid: kontikid(), node: nodeBinary(version).path });
+    server = await startInstalled({ kontikid: kontikid() });
   }, 300_000);
   afterAll(() => server?.dispose());
 

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { IS_THOROUGH, nodeBinary, repositoryRoot } from '@kontiki-tools/harness';
+import { repositoryRoot } from '@kontiki-tools/harness';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { startMembers } from '../../src/local-members.js';
@@ -113,7 +113,6 @@ it.skipIf(analyze === undefined).each([...UNITS, 'kontiki-renew.service', 'konti
 );
 
 // `npm run tool -- acceptance:matrix` has the oldest and the newest version, too.
-it.skipIf(!canFilterSystemCalls).each(IS_THOROUGH ? ['20', '22', '24'] : ['20', '24'])(
-  'a member makes no system call that the unit denies, on Node %s',
-  (version) => runUnderUnitFilter(join(repositoryRoot, 'bin', 'kontikid'), nodeBinary(version).path),
+it.skipIf(!canFilterSystemCalls)('a member makes no system call that the unit denies', () =>
+  runUnderUnitFilter(join(repositoryRoot, 'bin', 'kontikid'), process.execPath),
 );

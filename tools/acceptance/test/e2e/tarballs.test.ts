@@ -40,7 +40,7 @@ describe.each(readdirSync(folder))('%s', (name) => {
       description: expect.stringMatching(/\.$/),
       keywords: expect.arrayContaining([expect.any(String)]),
       license: 'Apache-2.0',
-      engines: { node: '^20.19 || >=22.12' },
+      engines: { node: '>=26' },
     });
   });
 });

@@ -3,7 +3,7 @@ import type { Finding } from '../finding.js';
 import type { Repository } from '../repository.js';
 import { isTest, lineOf } from '../source.js';
 
-/** An ES import reads every export of a module of Node. Since Node 22 those of `node:http` load all of `fetch`, at each start. */
+/** An ES import reads every export of a module of Node. Those of `node:http` load all of `fetch`, at each start. */
 export function costlyImports(repository: Repository): Finding[] {
   return repository.sources
     .filter(({ path }) => /^(apps|packages)\/[^/]+\/src\//.test(path) && !isTest(path))

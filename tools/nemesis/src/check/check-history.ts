@@ -1,5 +1,5 @@
 import type { Attempt, HistoryEvidence, Read, Snapshot, Violation } from './evidence.js';
-import { groupBy, outdated } from './order.js';
+import { outdated } from './order.js';
 import { RevisionOwners, sameChanges } from './revision-owners.js';
 import { apply, type Change, type Entry, effects, printChange, printEntry, printWrite, type State } from './store.js';
 
@@ -31,10 +31,10 @@ class Replay {
     this.#evidence = evidence;
     this.#owners = new RevisionOwners(evidence.attempts);
     this.#state = new Map(evidence.base?.entries ?? []);
-    this.#reads = groupBy([...evidence.reads, ...(evidence.serializable ?? [])], ({ revision }) => revision);
-    this.#snapshots = groupBy(evidence.snapshots, ({ revision }) => revision);
+    this.#reads = Map.groupBy([...evidence.reads, ...(evidence.serializable ?? [])], ({ revision }) => revision);
+    this.#snapshots = Map.groupBy(evidence.snapshots, ({ revision }) => revision);
     const idle = evidence.attempts.filter(({ outcome }) => outcome.kind === 'acked' && outcome.changed !== true);
-    this.#idle = groupBy(idle, ({ outcome }) => (outcome.kind === 'acked' ? outcome.revision : 0));
+    this.#idle = Map.groupBy(idle, ({ outcome }) => (outcome.kind === 'acked' ? outcome.revision : 0));
   }
 
   run(): Violation[] {

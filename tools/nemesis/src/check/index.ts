@@ -3,7 +3,7 @@ export { checkHistory } from './check-history.js';
 export { checkWatches, eventOf } from './check-watches.js';
 export { bytes, changeOf, entryOf, rangeOf } from './convert.js';
 export type { Attempt, Commit, Read, Snapshot, Violation } from './evidence.js';
-export { groupBy, outdated } from './order.js';
+export { outdated } from './order.js';
 export { appendChanges, currentRevision, readLog, readSnapshot, writtenValues } from './read-back.js';
 export { stillOpen } from './revision-owners.js';
 export { apply, type Change, type Entry, printChange, type State, type Write } from './store.js';

@@ -20,14 +20,3 @@ export function outdated<Call extends { readonly calledAt: number; readonly revi
       return call.revision < known ? [{ call, known }] : [];
     });
 }
-
-/** `Map.groupBy`, which Node 20 does not have. */
-export function groupBy<T, Key>(items: readonly T[], keyOf: (item: T) => Key): Map<Key, T[]> {
-  const groups = new Map<Key, T[]>();
-  for (const item of items) {
-    const group = groups.get(keyOf(item));
-    if (group === undefined) groups.set(keyOf(item), [item]);
-    else group.push(item);
-  }
-  return groups;
-}

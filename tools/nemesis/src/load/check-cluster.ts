@@ -11,7 +11,6 @@ import {
   type Commit,
   checkHistory,
   checkWatches,
-  groupBy,
   outdated,
   printChange,
   type Read,
@@ -81,7 +80,7 @@ function checkHashes(hashes: readonly MemberHash[]): Violation[] {
 
 /** The revision in a member's responses does not decrease while its process runs. */
 function checkRevisions(revisions: readonly ObservedRevision[]): Violation[] {
-  const incarnations = groupBy(revisions, ({ member, incarnation }) => `${member}, start ${incarnation}`);
+  const incarnations = Map.groupBy(revisions, ({ member, incarnation }) => `${member}, start ${incarnation}`);
   return [...incarnations].flatMap(([name, seen]) =>
     outdated(seen, seen).map(({ call, known }) => ({
       rule: 'revision fell',

@@ -1,4 +1,4 @@
-import { groupBy, type Violation } from '../check/index.js';
+import type { Violation } from '../check/index.js';
 
 /** A key on which a client relied because its lease kept it. Times are milliseconds of one clock. */
 export interface HoldInterval {
@@ -84,7 +84,7 @@ function tokensFell(holds: readonly HoldInterval[]): Violation[] {
 
 function turns(holds: readonly HoldInterval[]): { name: string; permits: number; all: readonly HoldInterval[] }[] {
   const lined = holds.filter(({ queue }) => queue !== undefined);
-  return [...groupBy(lined, ({ queue }) => queue!.name)].map(([name, all]) => ({
+  return [...Map.groupBy(lined, ({ queue }) => queue!.name)].map(([name, all]) => ({
     name,
     permits: all[0]!.queue!.permits,
     all,

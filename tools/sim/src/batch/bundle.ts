@@ -33,7 +33,7 @@ export async function bundleWorker(replaced: ReadonlyMap<string, string> = new M
       bundle: true,
       platform: 'node',
       format: 'esm',
-      target: 'node20',
+      target: 'node26',
       conditions: ['@kontiki/source'],
       // Some dependencies are CommonJS.
       banner: { js: "const require = (await import('node:module')).createRequire(import.meta.url);" },

@@ -45,8 +45,6 @@ export async function createS3Client(settings: S3Settings): Promise<S3Sender> {
   const { env } = process;
   // A Kubernetes Secret that was created from files passes their final newlines on.
   for (const [name, value = ''] of Object.entries(env)) if (name.startsWith('AWS_')) env[name] = decodeSecret(value);
-  // The version is pinned, so what later ones require is of no concern to users.
-  env['AWS_SDK_JS_NODE_VERSION_SUPPORT_WARNING_DISABLED'] = 'true';
   if (!settings.usesMetadataService) {
     env['AWS_EC2_METADATA_DISABLED'] = 'true';
     for (const name of CONTAINER_VARIABLES) delete env[name];

@@ -129,7 +129,7 @@ const GRPC_DIFFERENCES: readonly Difference[] = [
   },
   {
     title: "Node's HTTP/2 refuses headers that violate HTTP/2",
-    reason: 'Node has no option for these rules. Node 20 resets the call, and Node 24 closes the connection.',
+    reason: 'Node has no option for these rules.',
     transports: ['frames to grpc-js'],
     explains: ({ call, kontiki }) =>
       /^(no :|the header (?!host)|a content-length |a second :path|a header name in upper case)|pseudo-header/.test(

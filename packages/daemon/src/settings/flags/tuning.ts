@@ -82,7 +82,7 @@ export const tuningFlags: FlagTable<TuningFlags> = {
     type.boolean,
     'false',
     '3.5',
-    'Let other processes listen on the same TCP addresses (SO_REUSEPORT); requires Node.js 22.12+ or 23.1+',
+    'Let other processes listen on the same TCP addresses (SO_REUSEPORT)',
   ),
   'socket-reuse-address': flag(
     'Tuning',
