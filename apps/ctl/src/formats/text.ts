@@ -2,6 +2,7 @@
  * Keys, values and arguments are bytes, mostly UTF-8. As text every byte that is none stands for itself as a lone surrogate,
  * U+DC80 to U+DCFF, so that nothing is lost on the way from a command line to a server and back.
  */
+import { isUtf8 } from 'node:buffer';
 
 const LONE_BYTE = 0xdc00;
 const LONE_SURROGATE = /\p{Surrogate}/u;
@@ -9,8 +10,7 @@ const ESCAPES = Array.from({ length: 256 }, (_, byte) => `\\x${byte.toString(16)
 
 /** Bytes as text; {@link toBytes} gives them back exactly. */
 export function toText(bytes: Uint8Array): string {
-  const text = asBuffer(bytes).toString('utf8');
-  return text.includes('\ufffd') ? decodeLossless(bytes) : text;
+  return isUtf8(bytes) ? asBuffer(bytes).toString('utf8') : decodeLossless(bytes);
 }
 
 export function toBytes(text: string): Uint8Array {

@@ -29,6 +29,7 @@ const MEMBERS: Readonly<Record<string, string>> = {
 
 /** What needs no I/O in the modules of Node, and in our adapters for it. */
 const PURE: Readonly<Record<string, readonly string[]>> = {
+  'node:buffer': ['isUtf8'],
   'node:net': ['isIP', 'isIPv4', 'isIPv6'],
   'node:crypto': ['createHash', 'X509Certificate'],
   'node:path': ['posix'],
