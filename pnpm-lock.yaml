@@ -1228,8 +1228,8 @@ importers:
         specifier: npm:typescript@7.1.2
         version: typescript@7.1.2
       typescript-oldest:
-        specifier: npm:typescript@5.0.4
-        version: typescript@5.0.4
+        specifier: npm:typescript@5.6.3
+        version: typescript@5.6.3
 
   tools/sim:
     dependencies:
@@ -4822,13 +4822,13 @@ packages:
     peerDependencies:
       typescript: 5.0.x || 5.1.x || 5.2.x || 5.3.x || 5.4.x || 5.5.x || 5.6.x || 5.7.x || 5.8.x || 5.9.x || 6.0.x
 
-  typescript@5.0.4:
-    resolution: {integrity: sha512-cW9T5W9xY37cc+jfEnaUvX91foxtHkza3Nw3wkoF4sSlKn0MONdkdEndig/qPBWXNkmplh3NzayQzCiHM4/hqw==}
-    engines: {node: '>=12.20'}
-    hasBin: true
-
   typescript@5.6.1-rc:
     resolution: {integrity: sha512-E3b2+1zEFu84jB0YQi9BORDjz9+jGbwwy1Zi3G0LUNw7a7cePUrHMRNy8aPh53nXpkFGVHSxIZo5vKTfYaFiBQ==}
+    engines: {node: '>=14.17'}
+    hasBin: true
+
+  typescript@5.6.3:
+    resolution: {integrity: sha512-hjcS1mhfuyi4WW8IWtjP7brDrG2cuDZukyrYrSauoXGNgx0S7zceP07adYkJycEr56BOUTNPzbInooiN3fn1qw==}
     engines: {node: '>=14.17'}
     hasBin: true
 
@@ -8639,9 +8639,9 @@ snapshots:
       typescript: 6.0.3
       yaml: 2.9.1
 
-  typescript@5.0.4: {}
-
   typescript@5.6.1-rc: {}
+
+  typescript@5.6.3: {}
 
   typescript@6.0.3: {}
 

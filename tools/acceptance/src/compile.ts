@@ -11,7 +11,7 @@ const NODE_TYPES = ['--types', 'node', '--typeRoots', join(repositoryRoot, 'node
 const folderOf = (compiler: Compiler): string =>
   join(repositoryRoot, 'tools/setup/runtimes/node_modules', `typescript-${compiler}`);
 
-/** For example `5.0.4`. */
+/** For example `5.6.3`. */
 export function compilerVersion(compiler: Compiler): string {
   return JSON.parse(readFileSync(join(folderOf(compiler), 'package.json'), 'utf8')).version;
 }

@@ -52,7 +52,7 @@ export class ByteWriter {
     return this;
   }
 
-  /** A view, valid until the next write. The type is `Uint8Array<ArrayBuffer>`, in a form that TypeScript 5.0 accepts. */
+  /** A view, valid until the next write. The type is `Uint8Array<ArrayBuffer>`, in a form that TypeScript 5.6 accepts. */
   finish(): ReturnType<Uint8Array['slice']> {
     return this.#bytes.subarray(0, this.#length);
   }
