@@ -32,7 +32,7 @@ const churn = (budgetBytes: number): string => `
   import { getHeapStatistics } from 'node:v8';
   ${IMPORT}
   configureHeap(${budgetBytes});
-  // The setting applies from the first full collection, for which Node 26 waits until the heap is large.
+  // The setting applies from the first full collection, which a member cannot begin without incremental marking.
   gc();
   const alive = new Array(80_000);
   let largest = 0;
@@ -78,17 +78,37 @@ describe('the young generation', () => {
   });
 });
 
-// Later versions of V8 have no setting for it.
-it.runIf(Number.parseInt(process.versions.v8, 10) <= 13)(
-  'dead buffers cause a collection long before they fill a small container',
-  async () => {
-    const program = `
+it('dead buffers cause a collection long before they fill a small container', async () => {
+  const program = `
     ${IMPORT}
     configureHeap(${128 * MIB});
     let largest = 0;
     for (let i = 0; i < 300; i++) largest = Math.max(largest, new Uint8Array(1e6) && process.memoryUsage().arrayBuffers);
     console.log(largest);
   `;
-    expect(await numberPrintedBy(program, [])).toBeLessThan(100 * MIB);
-  },
-);
+  expect(await numberPrintedBy(program, [])).toBeLessThan(100 * MIB);
+});
+
+it('a full collection follows the start, and each request for one', async () => {
+  const program = `
+    import { constants, PerformanceObserver } from 'node:perf_hooks';
+    import { setTimeout as delay } from 'node:timers/promises';
+    import { processMemory } from ${JSON.stringify(new URL('../member/process-memory.ts', import.meta.url).href)};
+    ${IMPORT}
+    let [collections, followed] = [0, 0];
+    new PerformanceObserver((list) => {
+      collections += list.getEntries().filter(({ detail }) => detail.kind === constants.NODE_PERFORMANCE_GC_MAJOR).length;
+    }).observe({ type: 'gc' });
+    for (const action of [() => configureHeap(${4096 * MIB}), ...Array(4).fill(processMemory.encourageCollection)]) {
+      const before = collections;
+      action();
+      for (let i = 0; i < 400 && collections === before; i++) await delay(5);
+      if (collections > before) followed++;
+      // It raises the limit of the heap by more than the buffer of a request.
+      globalThis.alive ??= new ArrayBuffer(2 ** 30);
+      await delay(5);
+    }
+    console.log(followed);
+  `;
+  expect(await numberPrintedBy(program, ['--single-threaded-gc', '--no-memory-reducer'])).toBe(5);
+});

@@ -1,9 +1,15 @@
 /*
- * The only settings of V8 that a member changes. Their reasons are in docs/decisions/0029-memory-and-the-heap.md.
+ * The settings of V8 that a member changes. Their reasons are in docs/decisions/0029-memory-and-the-heap.md.
  */
 import { PerformanceObserver } from 'node:perf_hooks';
 import { getHeapSpaceStatistics, setFlagsFromString } from 'node:v8';
-import { isCollectionWanted, processMemory, reportedHotCacheBytes } from '../member/process-memory.js';
+import {
+  beginCollection,
+  countBuffersInHeapLimit,
+  isCollectionWanted,
+  processMemory,
+  reportedHotCacheBytes,
+} from '../member/process-memory.js';
 import { sharesOf } from '../memory/shares.js';
 
 /** The young generation stays so small unless it is collected more often than {@link BUSY_COLLECTIONS} times in {@link BUSY_MS}. */
@@ -23,21 +29,20 @@ const USUAL_ALLOCATED_BYTES = 128 * 2 ** 20;
 /** A smaller budget has no room for the bursts of Maglev, V8's middle compiler. */
 const MIN_MAGLEV_BUDGET_BYTES = 2 ** 30;
 
-/** Other versions of V8 lack or do not need these flags, and an unknown flag is reported on the standard error. */
-const HAS_BUFFERS_IN_LIMIT = /^1[34]\./.test(process.versions.v8);
-const KEEPS_FREE_PAGES = HAS_BUFFERS_IN_LIMIT;
-const HAS_MAGLEV = HAS_BUFFERS_IN_LIMIT;
-const HAS_YOUNG_CAPACITY = /^13\./.test(process.versions.v8);
-
 /** Leaves alone what the user has chosen with options of Node. */
 export function configureHeap(budgetBytes: number): void {
   const given = [...process.execArgv, process.env['NODE_OPTIONS']].join(' ');
-  if (!/--heap.growing/.test(given)) limitGrowth(budgetBytes, KEEPS_FREE_PAGES && !/for.size/.test(given));
+  if (!/--heap.growing/.test(given)) limitGrowth(budgetBytes, !/for.size/.test(given));
   // Otherwise it marks the whole heap after a fixed amount of new buffers, so that writes get slower with the number of keys.
-  if (HAS_BUFFERS_IN_LIMIT && !/external.memory/.test(given))
-    setFlagsFromString('--external-memory-accounted-in-global-limit');
-  if (!/--m(ax|in).semi.space/.test(given)) limitYoungGeneration(sharesOf(budgetBytes).youngGeneration);
-  if (HAS_MAGLEV && budgetBytes < MIN_MAGLEV_BUDGET_BYTES && !/maglev/.test(given)) setFlagsFromString('--no-maglev');
+  if (!/external.memory/.test(given)) countBuffersInHeapLimit();
+  const { youngGeneration } = sharesOf(budgetBytes);
+  if (!/--m(ax|in).semi.space/.test(given)) limitYoungGeneration(youngGeneration);
+  // Up to 64 MiB of buffers die between two collections, and as many again while a background thread frees them.
+  if (youngGeneration < DEFAULT_YOUNG_BYTES && !/array.buffer.sweeping/.test(given))
+    setFlagsFromString('--no-concurrent-array-buffer-sweeping');
+  if (budgetBytes < MIN_MAGLEV_BUDGET_BYTES && !/maglev/.test(given)) setFlagsFromString('--no-maglev');
+  // The limit on growth applies from the first full collection, for which V8 would wait until the heap is large.
+  if (!/no.?incremental.marking/.test(given)) setImmediate(beginCollection);
 }
 
 /**
@@ -58,23 +63,16 @@ function limitGrowth(budgetBytes: number, releasesPages: boolean): void {
   });
 }
 
-/** Where buffers count towards V8's limit, each byte of the hot cache would otherwise allow another byte of garbage. */
+/** Buffers count towards V8's limit, so the hot cache would otherwise allow more garbage. */
 function usualGrowingPercent(): number {
-  const cacheBytes = HAS_BUFFERS_IN_LIMIT ? reportedHotCacheBytes() : 0;
-  const share = USUAL_ALLOCATED_BYTES / (USUAL_ALLOCATED_BYTES + cacheBytes);
+  const share = USUAL_ALLOCATED_BYTES / (USUAL_ALLOCATED_BYTES + reportedHotCacheBytes());
   return Math.max(GROWING_PERCENT.nearBudget, Math.round(share * GROWING_PERCENT.usual));
 }
 
-/** V8 doubles it up to 128 MiB under any steady load, and reads `--max-semi-space-size` only before a program runs. */
+/** V8 doubles it up to 64 MiB under any steady load, and reads `--max-semi-space-size` only before a program runs. */
 function limitYoungGeneration(maxBytes: number): void {
-  // Dead buffers may take four times this number before they cause a collection: by default 128 MiB.
-  if (HAS_YOUNG_CAPACITY && maxBytes < DEFAULT_YOUNG_BYTES)
-    setFlagsFromString(`--scavenger-max-new-space-capacity-mb=${Math.ceil(maxBytes / 2 / 2 ** 20)}`);
   const collectedAtMs: number[] = [];
   let mayGrow = true;
-  const setGrowth = (): void => setFlagsFromString(`--semi-space-growth-factor=${mayGrow ? 2 : 1}`);
-  // Older versions of V8 reset the factor to 2 whenever they create a heap.
-  process.on('worker', (worker) => worker.once('online', setGrowth));
   nowAndAfterCollections(() => {
     const nowMs = performance.now();
     const isBusy = collectedAtMs.push(nowMs) > BUSY_COLLECTIONS && nowMs - collectedAtMs.shift()! < BUSY_MS;
@@ -82,7 +80,7 @@ function limitYoungGeneration(maxBytes: number): void {
     const hasRoom = 2 * (young?.space_size ?? 0) <= (isBusy ? maxBytes : Math.min(maxBytes, CALM_YOUNG_BYTES));
     if (hasRoom === mayGrow) return;
     mayGrow = hasRoom;
-    setGrowth();
+    setFlagsFromString(`--semi-space-growth-factor=${mayGrow ? 2 : 1}`);
   });
 }
 

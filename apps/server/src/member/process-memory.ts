@@ -1,28 +1,18 @@
 import { openSync, readFileSync, readSync } from 'node:fs';
 import { freemem, totalmem } from 'node:os';
-import { MessageChannel, type MessagePort } from 'node:worker_threads';
+import { setFlagsFromString } from 'node:v8';
 import { containerLimitBytes, kernelMemoryMeter } from '../memory/container-limit.js';
 import type { ProcessMemory } from '../memory/memory-guard.js';
 import { tmpfsMeter } from './tmpfs-usage.js';
 
-/** V8 begins a collection, in small steps, when buffers have grown by so much, or by as much as is in use. */
-const MIN_PRESSURE_BYTES = 64 * 2 ** 20;
-const MAX_PRESSURE_BYTES = 2 ** 30;
+/** V8 begins a collection, in small steps, when buffers have grown by more than 64 MiB, unless this flag is on. */
+const PRESSURE_BYTES = 65 * 2 ** 20;
+const BUFFERS_IN_LIMIT = 'external-memory-accounted-in-global-limit';
 const WANTED_MS = 10_000;
 
-/** Of the buffers that exist for this purpose alone. They are never written, so that they take no memory. */
-let pressureBytes = 0;
+let areBuffersInLimit = false;
 let hotCacheBytes = 0;
 let encouragedMs = Number.NEGATIVE_INFINITY;
-/** A closed port frees what is transferred to it. */
-let drain: MessagePort | undefined;
-/** Frees each of them after the next full collection. If that did it, they would still be counted for some time. */
-const pressure = new FinalizationRegistry<ArrayBuffer>((buffer) => {
-  pressureBytes -= buffer.byteLength;
-  drain ??= new MessageChannel().port1;
-  drain.close();
-  drain.postMessage(undefined, [buffer]);
-});
 
 function readIfPossible(path: string): string | undefined {
   try {
@@ -53,6 +43,21 @@ export function availableMemoryBytes(): number {
   return Math.min(containerLimitBytes(readIfPossible), totalmem());
 }
 
+/** Makes buffers count towards the limit at which V8 collects its heap, instead of a fixed limit of their own. */
+export function countBuffersInHeapLimit(): void {
+  areBuffersInLimit = true;
+  setFlagsFromString(`--${BUFFERS_IN_LIMIT}`);
+}
+
+/** Makes V8 begin an incremental collection, with a buffer that is never written and so takes no memory. */
+export function beginCollection(): void {
+  // The limit of the heap is unknown, and before the first full collection it can be gigabytes away.
+  if (areBuffersInLimit) setFlagsFromString(`--no-${BUFFERS_IN_LIMIT}`);
+  // It is freed at once, or V8 would count it as live and raise the next limit.
+  new ArrayBuffer(PRESSURE_BYTES).transfer(0);
+  if (areBuffersInLimit) countBuffersInHeapLimit();
+}
+
 /** Whether a collection was asked for lately, for lack of memory. */
 export function isCollectionWanted(): boolean {
   return performance.now() < encouragedMs + WANTED_MS;
@@ -70,7 +75,7 @@ export const processMemory: ProcessMemory = {
   },
   allocatedBytes() {
     const { heapTotal, arrayBuffers } = process.memoryUsage();
-    return heapTotal + arrayBuffers - pressureBytes;
+    return heapTotal + arrayBuffers;
   },
   onHotCache(bytes) {
     hotCacheBytes = bytes;
@@ -91,9 +96,7 @@ export const processMemory: ProcessMemory = {
     };
   },
   encourageCollection() {
-    const bytes = Math.min(Math.max(MIN_PRESSURE_BYTES, this.allocatedBytes()), MAX_PRESSURE_BYTES);
-    pressure.register({}, new ArrayBuffer(bytes));
-    pressureBytes += bytes;
+    beginCollection();
     encouragedMs = performance.now();
   },
 };

@@ -1,6 +1,6 @@
 /*
  * The memory that stored data needs, computed from counts that are equal on members with equal data. The costs include
- * the overhead of the allocator and the garbage collector, and were measured on Node 20 and 24 with keys in random order.
+ * the overhead of the allocator and the garbage collector, and were measured with keys in random order.
  */
 import type { LeaseTable } from '@kontiki/lease';
 import type { MvccStore } from '@kontiki/mvcc';

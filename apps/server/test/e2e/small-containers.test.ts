@@ -2,16 +2,7 @@ import { spawn } from 'node:child_process';
 import { request } from 'node:http';
 import { connect } from 'node:http2';
 import { election, rpc } from '@kontiki/proto';
-import {
-  Client,
-  Cluster,
-  Container,
-  freePorts,
-  nodeBinary,
-  ok,
-  programOf,
-  ServerProcess,
-} from '@kontiki-tools/harness';
+import { Client, Cluster, Container, freePorts, ok, programOf, ServerProcess } from '@kontiki-tools/harness';
 import { expect, it, onTestFinished } from 'vitest';
 
 const PATIENCE = { timeoutMs: 60_000 };
@@ -20,9 +11,9 @@ const POLLING = { timeout: 60_000, interval: 200 };
 const FLAGS = ['--memory-budget=256MiB', '--election-timeout=5000', '--heartbeat-interval=250'];
 const bytes = (text: string): Uint8Array => Buffer.from(text);
 
-async function startSmallMember(node = process.execPath) {
+async function startSmallMember() {
   const container = new Container(128);
-  const server = await ServerProcess.start({ kind: 'kontiki', container, node });
+  const server = await ServerProcess.start({ kind: 'kontiki', container });
   onTestFinished(() => server.dispose());
   const client = new Client(server.endpoint);
   onTestFinished(() => client.close());
@@ -71,8 +62,8 @@ it.runIf(Container.isPossible())('128 MiB hold 100 observers of an election with
   expect(container.hasKilled).toBe(false);
 });
 
-it.runIf(Container.isPossible())('128 MiB hold 1,000 JSON waiters for a lock on Node 24', async () => {
-  const { container, server, client } = await startSmallMember(nodeBinary('24').path);
+it.runIf(Container.isPossible())('128 MiB hold 1,000 JSON waiters for a lock', async () => {
+  const { container, server, client } = await startSmallMember();
   for (let i = 0; i < 1000 && !container.hasKilled; i++) {
     const { ID } = await ok(client.lease.leaseGrant({ TTL: 600 }, PATIENCE));
     const call = request(`${server.clientUrl}/v3/lock/lock`, { method: 'POST', agent: false }).on('error', () => {});

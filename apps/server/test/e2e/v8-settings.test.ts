@@ -15,14 +15,11 @@ const OBSERVER = `
 `;
 
 const HEAP_SIZES =
-  /^--(heap-growing-percent|external-memory-accounted-in-global-limit|semi-space-growth-factor|scavenger-max-new-space-capacity-mb|no-optimize-for-size)$/;
-
-/** It is on by default from Node 24. */
-const HAS_MAGLEV = Number.parseInt(process.versions.node, 10) >= 24;
+  /^--(heap-growing-percent|(no-)?external-memory-accounted-in-global-limit|semi-space-growth-factor|no-concurrent-array-buffer-sweeping|no-optimize-for-size)$/;
 
 it.each([
   ['turns off no compiler', 4096, []],
-  ['with a small budget turns off only Maglev', 900, HAS_MAGLEV ? ['--no-maglev'] : []],
+  ['with a small budget turns off only Maglev', 900, ['--no-maglev']],
 ])('a member %s and forces no collection', async (_, mebibytes, expected) => {
   const server = await ServerProcess.start({
     kind: 'kontiki',
@@ -36,6 +33,7 @@ it.each([
   client.close();
   await server.stop();
   const observed = [...server.log(1 << 20).matchAll(/^observed (.*)$/gm)].map(([, what]) => what!);
+  expect(server.log(1 << 20)).not.toContain('unrecognized flag');
   expect(observed).toContain('--heap-growing-percent');
   expect(observed.filter((what) => !HEAP_SIZES.test(what))).toEqual(expected);
 });
