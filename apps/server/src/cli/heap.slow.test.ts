@@ -32,8 +32,6 @@ const churn = (budgetBytes: number): string => `
   import { getHeapStatistics } from 'node:v8';
   ${IMPORT}
   configureHeap(${budgetBytes});
-  // The setting applies from the first full collection, which a member cannot begin without incremental marking.
-  gc();
   const alive = new Array(80_000);
   let largest = 0;
   for (let at = 0; at < 7 * alive.length; ) {
@@ -59,8 +57,8 @@ async function numberPrintedBy(program: string, flags: readonly string[], NODE_O
 }
 
 it('the heap holds less garbage near the budget', async () => {
-  // With these flags, collections depend on allocations alone, not on the speed of the machine.
-  const flags = ['--expose-gc', '--max-semi-space-size=2', '--single-threaded-gc', '--no-incremental-marking'];
+  // With these flags, collections do not depend on how much time background threads get.
+  const flags = ['--max-semi-space-size=2', '--single-threaded-gc'];
   const largestHeap = (budgetBytes: number) => numberPrintedBy(churn(budgetBytes), flags);
   expect(await largestHeap(100_000 * MIB)).toBeGreaterThan(1.3 * (await largestHeap(100 * MIB)));
 });
