@@ -16,7 +16,7 @@ export const SETUP_PACKAGES: readonly string[] = [
 ];
 /** The packages that it installs from the registry. */
 export const SETUP_TOOLS: readonly string[] = [
-  ...['jest@30.5.2', 'vitest@4.1.12', 'webpack@5.114.5'],
+  ...['jest@30.5.2', 'vitest@5.1.2', 'webpack@5.114.6'],
   ...['level@10.0.0', 'memory-level@3.1.0', '@types/node@26.6.13'],
 ];
 
