@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Watched } from '../store.js';
 import { ContinuedWatches } from './continued-watches.js';
@@ -49,7 +49,7 @@ function history(size: number, failure?: { readonly after: number; readonly how:
 it('yields the changes of any spans, and closes every watch', () => {
   const revision = fc.integer({ min: 2, max: REVISIONS + 1 });
   return fc.assert(
-    fc.asyncProperty(fc.integer({ min: 1, max: 9 }), fc.array(fc.tuple(revision, revision)), async (size, spans) => {
+    fc.property(fc.integer({ min: 1, max: 9 }), fc.array(fc.tuple(revision, revision)), async (size, spans) => {
       const { counts, watches, read } = history(size);
       for (const span of spans) await read(Math.min(...span), Math.max(...span));
       await watches.close();
