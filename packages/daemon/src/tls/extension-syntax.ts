@@ -2,7 +2,7 @@ import { isIP } from 'node:net';
 import { toLatin1 } from '@kontiki/std';
 import { type Element, Tag } from './der.js';
 import { DerCursor, demand } from './der-cursor.js';
-import { Form, hasKnownForm, hostOfUri, isAddress, isDomain, parseMailbox } from './general-names.js';
+import { Form, hasKnownForm, hostOfUri, isDomain, parseMailbox } from './general-names.js';
 
 /** Tags of the optional fields `[0]` and `[1]`, with elements inside or with a plain value. */
 const Field = { First: 0xa0, Second: 0xa1, FirstPlain: 0x80, SecondPlain: 0x81 } as const;
@@ -112,7 +112,7 @@ export function checkExtensions(extensions: DerCursor): void {
 function isName(name: Element): boolean {
   const { tag, contents } = name;
   if (!hasKnownForm(name)) return true;
-  if (tag === Form.Address) return isAddress(contents);
+  if (tag === Form.Address) return contents.length === 4 || contents.length === 16;
   return contents.every((byte) => byte < 0x80) && (tag !== Form.Uri || hostOfUri(toLatin1(contents)) !== undefined);
 }
 
@@ -120,7 +120,7 @@ function isConstraint(base: Element): boolean {
   const { tag, contents } = base;
   if (!hasKnownForm(base)) return true;
   if (tag === Form.Address) {
-    if (contents.length % 2 !== 0 || !isAddress(contents.subarray(0, contents.length / 2))) return false;
+    if (contents.length !== 8 && contents.length !== 32) return false;
     const mask = [...contents.subarray(contents.length / 2)].map((byte) => byte.toString(2).padStart(8, '0'));
     return !mask.join('').includes('01');
   }

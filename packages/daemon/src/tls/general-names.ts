@@ -8,13 +8,6 @@ export function hasKnownForm({ tag }: { readonly tag: number }): boolean {
   return tag === Form.Email || tag === Form.Dns || tag === Form.Uri || tag === Form.Address;
 }
 
-const MAPPED_PREFIX = Buffer.from('00000000000000000000ffff', 'hex');
-
-/** Whether the bytes are an IPv4 or IPv6 address. etcd rejects an IPv4 address in IPv6 form. */
-export function isAddress(bytes: Uint8Array): boolean {
-  return bytes.length === 4 || (bytes.length === 16 && !MAPPED_PREFIX.equals(bytes.subarray(0, MAPPED_PREFIX.length)));
-}
-
 /** Whether it is empty, or consists of labels of visible ASCII characters. */
 export function isDomain(text: string): boolean {
   return text === '' || text.split('.').every((label) => /^[!-~]+$/.test(label));

@@ -4,6 +4,9 @@ import type { CertificateFields } from './certificate-fields.js';
 import { type Element, readDer } from './der.js';
 import { Form, hostOfUri, isDomain, parseMailbox } from './general-names.js';
 
+/** The beginning of an IPv4 address in IPv6 form. */
+const MAPPED_PREFIX = Buffer.from('00000000000000000000ffff', 'hex');
+
 /**
  * Whether a CA may issue a certificate with these names. The common name is no host name. A name that cannot be
  * compared with a constraint of its form is not allowed.
@@ -52,14 +55,20 @@ function passesEtcdChecks({ tag, contents }: Element, permitted: readonly Elemen
   }
 }
 
-/** For etcd, a range with host bits, such as 10.0.0.5/8, begins at that address, unless it is the lowest one. */
+/**
+ * For etcd, an IPv4 address in IPv6 form is only in ranges of that form. A range that is written with host bits, such as
+ * 10.0.0.5/8, begins at that address, unless it is the lowest one.
+ */
 function isInPermittedRange(address: Uint8Array, permitted: readonly Element[]): boolean {
+  const isMapped = (bytes: Uint8Array): boolean => MAPPED_PREFIX.equals(bytes.subarray(0, MAPPED_PREFIX.length));
   const ranges = permitted
     .filter(({ tag, contents }) => tag === Form.Address && contents.length === 2 * address.length)
     .map(({ contents }) => contents)
     .sort(Buffer.compare);
   const contains = (range: Uint8Array, i: number): boolean =>
-    isInRange(address, range) && (i === 0 || Buffer.compare(range.subarray(0, address.length), address) <= 0);
+    isInRange(address, range) &&
+    isMapped(range) === isMapped(address) &&
+    (i === 0 || Buffer.compare(range.subarray(0, address.length), address) <= 0);
   return ranges.length === 0 || ranges.some(contains);
 }
 

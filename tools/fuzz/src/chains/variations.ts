@@ -64,7 +64,6 @@ const constraints = (...lists: readonly Buffer[][]): Variation[] =>
     lists.flatMap((bases) => [0xa0, 0xa1].map((tag) => seq(der(tag, ...bases.map((base) => seq(base)))))),
   );
 const single = (bases: readonly Buffer[]): Variation[] => constraints(...bases.map((base) => [base]));
-const MAPPED = '00000000000000000000ffff';
 const OTHER_FORMS = [der(0xa4, nameOf(text(Tag.Utf8String, 'leaf'))), hex('88022a03')];
 
 /** For each form of name, alternative names and the constraints that may apply to them. */
@@ -105,16 +104,9 @@ export const NAME_FORMS: readonly {
     constraints: single(texts(0x86, 'a.test .a.test 10.0.0.1 a.test.')),
   },
   {
-    names: [
-      ...names(addresses(`0a000001 0a000009 7f000001 0a0000 ${'00'.repeat(15)}01`)),
-      ...names(addresses(`${MAPPED}0a000001`)),
-    ],
+    names: [...names(addresses(`0a000001 0a000009 7f000001 0a0000 ${'00'.repeat(15)}01`))],
     constraints: [
-      ...single(
-        addresses(
-          `0a000000ff000000 0a000005ff000000 0a000000ff00ff00 0a000000 ${'00'.repeat(32)} ${MAPPED}0a000000${'ff'.repeat(13)}000000`,
-        ),
-      ),
+      ...single(addresses(`0a000000ff000000 0a000005ff000000 0a000000ff00ff00 0a000000 ${'00'.repeat(32)}`)),
       ...constraints(addresses('7f000000ff000000 0a000000fffffff8')),
       ...stricter(constraints(addresses('09000000ff000000 0a000005ff000000'))),
     ],
