@@ -187,8 +187,8 @@ describe('a client address', () => {
       ]);
     }
     expect((await ask(running, '//evil.example/..//evil.example')).headers['location']).toBe('/evil.example');
-    expect((await ask(running, '/a//%0d%0aSet-Cookie:x')).headers['location']).toBe('/a/%250d%250aSet-Cookie:x');
-    expect((await ask(running, '/a//"><b>')).headers['location']).toBe('/a/%2522%253E%253Cb%253E');
+    expect((await ask(running, '/a//%0d%0aSet-Cookie:x')).headers['location']).toBe('/a/%0d%0aSet-Cookie:x');
+    expect((await ask(running, '/a//"><b>')).headers['location']).toBe('/a/%22%3E%3Cb%3E');
   });
 
   it('answers HEAD with the length of the body, but without the body', async () => {

@@ -38,8 +38,7 @@ export function findRoute(routes: Routes, method: string, url: string): Route | 
   const clean = posix.normalize(path);
   const name = routeNameOf(clean);
   if (!routes.has(name) && routes.has(`${name}/`)) return redirect(method, `${clean}/${search}`);
-  // Go encodes percent signs again.
-  if (clean !== path) return redirect(method, clean.replaceAll('%', '%25') + search);
+  if (clean !== path) return redirect(method, clean + search);
   const handler = handlerOf(routes, name);
   return handler === undefined ? NOT_FOUND : { handler, path: decoded(path), query: new URLSearchParams(search) };
 }

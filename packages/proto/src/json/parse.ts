@@ -133,22 +133,22 @@ class Parser {
     const start = this.#at;
     if (this.#peek() === 0x2d) this.#at++;
     if (this.#peek() === 0x30) this.#at++;
-    else this.#digits('in numeric literal');
+    else this.#digits();
     if (this.#text[this.#at] === 0x2e) {
       this.#at++;
-      this.#digits('after decimal point in numeric literal');
+      this.#digits();
     }
     if ((this.#text[this.#at]! | 0x20) === 0x65) {
       this.#at++;
       const sign = this.#peek();
       if (sign === 0x2b || sign === 0x2d) this.#at++;
-      this.#digits('in exponent of numeric literal');
+      this.#digits();
     }
     return new JsonNumber(this.#decode(start, this.#at));
   }
 
-  #digits(where: string): void {
-    if (!isDigit(this.#peek())) throw this.#invalid(where);
+  #digits(): void {
+    if (!isDigit(this.#peek())) throw this.#invalid('in numeric literal');
     while (isDigit(this.#text[this.#at])) this.#at++;
   }
 
@@ -173,7 +173,7 @@ class Parser {
     // biome-ignore lint/suspicious/noControlCharactersInRegex: these are what must not be in a string
     if (/[\x00-\x1f]/.test(text)) {
       this.#at = this.#text.findIndex((byte, at) => at >= start && byte < 0x20);
-      throw this.#invalid('in string literal');
+      throw this.#invalid('in string');
     }
     this.#at = end + 1;
     const whole = escaped ? withoutEscapes(text) : text;
@@ -210,7 +210,7 @@ class Parser {
 
   /** The error for an unexpected character at `#at`. */
   #invalid(where: string): Error {
-    return new Error(`invalid character ${quoted(String.fromCharCode(this.#peek()))} ${where}`);
+    return new Error(`invalid character '${firstCharacter(this.#text.subarray(this.#at, this.#at + 4))}' ${where}`);
   }
 }
 
@@ -223,29 +223,22 @@ function withoutEscapes(literal: string): string {
   try {
     return JSON.parse(literal) as string;
   } catch (error) {
-    for (const [, hex, letter = ''] of literal.slice(1, -1).matchAll(/\\(?:u(.{0,4})|(.))/gs)) checkEscape(hex, letter);
-    throw error;
+    const escapes = literal.slice(1, -1).match(/\\(?:u.{0,4}|.)/gs) ?? [];
+    const wrong = escapes.find((each) => !/^\\(?:u[\da-fA-F]{4}|[bfnrt"\\/])$/.test(each));
+    throw new Error(`invalid escape sequence \`${wrong}\` in string`, { cause: error });
   }
 }
 
-function checkEscape(hex: string | undefined, letter: string): void {
-  if (hex === undefined) {
-    if (!'bfnrt"\\/'.includes(letter)) throw new Error(`invalid character ${quoted(letter)} in string escape code`);
-    return;
-  }
-  const wrong = /[^\da-f]/i.exec(hex)?.[0] ?? (hex.length < 4 ? '"' : undefined);
-  if (wrong !== undefined) throw new Error(`invalid character ${quoted(wrong)} in \\u hexadecimal character escape`);
-}
-
-/** A quoted character in the format of Go. */
-function quoted(character: string): string {
-  if (character === "'") return "'\\''";
-  if (character === '"') return `'"'`;
-  if (character === '\\') return "'\\\\'";
+/** As Go prints it between single quotes. */
+function firstCharacter(bytes: Uint8Array): string {
+  const [character = ''] = new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes);
+  if (character === "'" || character === '\\') return `\\${character}`;
   const short = [...'\x07\b\f\n\r\t\v'].indexOf(character);
-  if (short >= 0) return `'\\${'abfnrtv'[short]}'`;
-  const code = character.charCodeAt(0);
-  if (code < 0x20 || code === 0x7f) return `'\\x${code.toString(16).padStart(2, '0')}'`;
-  if ((code >= 0x80 && code <= 0xa0) || code === 0xad) return `'\\u00${code.toString(16)}'`;
-  return `'${character}'`;
+  if (short >= 0) return `\\${'abfnrtv'[short]}`;
+  const hex = (code: number, digits: number): string => code.toString(16).padStart(digits, '0');
+  const first = bytes[0]!;
+  if (first < 0x20 || first === 0x7f || character === '\ufffd') return `\\x${hex(first, 2)}`;
+  if (character === ' ' || !/[\p{C}\p{Z}]/u.test(character)) return character;
+  const code = character.codePointAt(0)!;
+  return code > 0xffff ? `\\U${hex(code, 8)}` : `\\u${hex(code, 4)}`;
 }
