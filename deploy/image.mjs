@@ -72,12 +72,15 @@ chmodSync(join(system, 'tmp'), 0o1777);
 
 /** Copies an executable file and its shared libraries. */
 function addProgram(file, path) {
-  const output = execFileSync('ldd', [file], { encoding: 'utf8' });
+  const [loader] = execFileSync('ldd', [file], { encoding: 'utf8' }).match(/\/\S*\/ld-\S+/);
+  // The image has no ld.so.cache, so its loader searches only the default folders.
+  const output = execFileSync(loader, ['--inhibit-cache', '--list', file], { encoding: 'utf8', env: {} });
   const libraries = [...output.matchAll(/(\/\S+) \(0x/g)].map(([, library]) => library);
   for (const [from, to] of [[file, path], ...libraries.map((library) => [library, library])]) {
     mkdirSync(join(system, dirname(to)), { recursive: true });
     cpSync(realpathSync(from), join(system, to));
-    systemFiles.add(from).add(realpathSync(from));
+    for (const name of [from, join(realpathSync(dirname(from)), basename(from)), realpathSync(from)])
+      systemFiles.add(name);
   }
 }
 

@@ -2,7 +2,7 @@ import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_pr
 import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { repositoryRoot } from '@kontiki-tools/harness';
+import { nodeBinary, repositoryRoot } from '@kontiki-tools/harness';
 
 /**
  * Starts a program as a container engine does: as process 1, with a read-only root and a writable data directory, and without the
@@ -50,11 +50,13 @@ export class UnpackedImage {
 
   /** Runs the last command of the build stage: those before it have built the checkout. */
   constructor(checkout: string = repositoryRoot) {
-    const [program, ...args] = this.#instructions('RUN')
+    const [, ...args] = this.#instructions('RUN')
       .at(-1)!
       .replace(/\/image$/, this.#folder)
       .split(' ');
-    execFileSync(program!, args, { cwd: checkout });
+    // The official build, as in the base image. This machine's Node may be another one, or lack its licence.
+    const node = nodeBinary(this.#instructions('ARG')[0]!.replace('NODE_VERSION=', ''));
+    execFileSync(node.path, args, { cwd: checkout });
     // What engines mount or create.
     execFileSync('install', ['-d', ...['proc', 'dev', this.#directory].map((name) => join(this.#root, name))]);
     writeFileSync(join(this.#root, 'dev', 'null'), '');

@@ -54,7 +54,7 @@ describe.skipIf(!isSupported)('the image', () => {
   });
 
   it.skipIf(!existsSync('/etc/debian_version'))('has the licences of its programs and libraries', () => {
-    const files = ['nodejs', 'libc6', 'libstdc++6', 'util-linux'].map((name) => `doc/${name}/copyright`);
+    const files = ['nodejs', 'libatomic1', 'libc6', 'libstdc++6', 'util-linux'].map((name) => `doc/${name}/copyright`);
     const script = [...files, 'common-licenses/GPL'].map((file) => `fs.readFileSync('/usr/share/${file}');`).join('');
     expect(image.run(['node', '--eval', script])).toEqual({ status: 0, output: '' });
   });
