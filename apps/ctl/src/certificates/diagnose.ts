@@ -104,7 +104,7 @@ export function expirySeverity(
 function checkHosts(leaf: X509Certificate, { hosts, remedies }: Requirements): readonly Finding[] {
   const certificate = new PeerCertificate(leaf);
   const why = (host: string): string => {
-    if (leaf.subjectAltName === undefined) return 'it has no alternative names, and the common name does not count';
+    if (!certificate.hasAlternativeNames) return 'it has no alternative names, and the common name does not count';
     if (isIP(host) !== 0 && certificate.hostnames.includes(host)) return 'it has that IP address as a DNS name';
     return `it has only ${leaf.subjectAltName}`;
   };

@@ -77,7 +77,7 @@ export function readFields(x509: X509Certificate): CertificateFields {
   const hasVersion = fields[0]?.tag === Field.First;
   const isVersion3 = hasVersion && integer(inside(fields[0], Field.First)[0]) >= 2;
   const [, algorithm, issuer, , subject, publicKeyInfo, ...optional] = fields.slice(hasVersion ? 1 : 0);
-  const extensions = readExtensions(optional.find(({ tag }) => tag === Field.Extensions));
+  const extensions = readExtensions(optional);
   const list = (name: keyof typeof EXTENSIONS): readonly Element[] | undefined => {
     const extension = extensions.get(EXTENSIONS[name]);
     return extension && sequence(extension.value);
@@ -119,7 +119,14 @@ export function readFields(x509: X509Certificate): CertificateFields {
   };
 }
 
-function readExtensions(field: Element | undefined): ReadonlyMap<string, Extension> {
+/** Node's `subjectAltName` throws for an empty list, which etcd accepts. @throws Error if they are malformed */
+export function readAlternativeNames(x509: X509Certificate): readonly Element[] {
+  const extension = readExtensions(inside(sequence(x509.raw)[0])).get(EXTENSIONS.subjectAltName);
+  return extension === undefined ? [] : sequence(extension.value);
+}
+
+function readExtensions(fields: readonly Element[]): ReadonlyMap<string, Extension> {
+  const field = fields.find(({ tag }) => tag === Field.Extensions);
   const extensions = new Map<string, Extension>();
   for (const extension of field === undefined ? [] : sequence(field.contents)) {
     const parts = inside(extension);

@@ -1,5 +1,8 @@
 import { createHash, type X509Certificate } from 'node:crypto';
 import { isIP } from 'node:net';
+import { readAlternativeNames } from './certificate-fields.js';
+import type { Element } from './der.js';
+import { Form } from './general-names.js';
 import { serialOf } from './revocations.js';
 
 /** The certificate of the other side. Its signatures must have been verified. */
@@ -8,6 +11,7 @@ export class PeerCertificate {
   readonly commonName: string | undefined;
   /** Serial numbers of the certificate and of its chain. */
   readonly serials: readonly string[];
+  readonly hasAlternativeNames: boolean;
   /** DNS names among the SANs, including wildcards. */
   readonly hostnames: readonly string[];
   readonly hasAddresses: boolean;
@@ -23,9 +27,10 @@ export class PeerCertificate {
     this.anchor = anchor;
     this.commonName = commonNameOf(certificate);
     this.serials = [...presentedWith(certificate), ...issuers].map(({ serialNumber }) => serialOf(serialNumber));
-    const alternatives = alternativesOf(certificate.subjectAltName ?? '');
-    this.hostnames = alternatives.filter(({ kind }) => kind === 'DNS').map(({ value }) => value);
-    this.hasAddresses = alternatives.some(({ kind }) => kind === 'IP Address');
+    const alternatives = readAlternativeNames(certificate);
+    this.hasAlternativeNames = alternatives.length > 0;
+    this.hostnames = alternatives.filter(({ tag }) => tag === Form.Dns).map(hostnameOf);
+    this.hasAddresses = alternatives.some(({ tag }) => tag === Form.Address);
     this.fromMs = Date.parse(certificate.validFrom);
     this.untilMs = Date.parse(certificate.validTo);
     this.#certificate = certificate;
@@ -66,8 +71,8 @@ export function presentedWith(certificate: X509Certificate): readonly X509Certif
   return all;
 }
 
-/** Parses `DNS:a.example, IP Address:10.0.0.1`. Node quotes values that contain special characters. */
-function alternativesOf(text: string): readonly { readonly kind: string; readonly value: string }[] {
-  const each = /(?:^|, )([^:,"]+):("(?:[^"\\]|\\.)*"|[^,]*)/gy;
-  return [...text.matchAll(each)].map(([, kind, value]) => ({ kind: kind!, value: value! }));
+/** A name with spaces or control characters is quoted, so that it matches no host. */
+function hostnameOf({ contents }: Element): string {
+  const name = Buffer.from(contents).toString('latin1');
+  return /^[!-~]*$/.test(name) ? name : JSON.stringify(name);
 }

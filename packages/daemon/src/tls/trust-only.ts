@@ -29,7 +29,6 @@ export function trustOnly(ca: Buffer): DialTlsOptions {
     if (options.rejectUnauthorized === false) return secure;
     return secure.once('secureConnect', () => {
       verifier ??= new ChainVerifier(ca);
-      // First, because Node 20 forgets the chain in `getPeerX509Certificate`.
       const described = secure.getPeerCertificate(true);
       const x509 = secure.getPeerX509Certificate();
       const presented = x509 === undefined ? [] : presentedWith(x509);
