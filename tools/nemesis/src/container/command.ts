@@ -10,6 +10,8 @@ import { Command } from 'commander';
 
 const PATIENCE = { timeoutMs: 60_000 };
 const LANES = 16;
+/** Node's HTTP/2 client ends a connection on which thousands of streams open at once, with any server. */
+const STREAMS_AT_ONCE = 500;
 const LEASE_SECONDS = 86_400;
 
 type Count = 'mebibytes' | 'keys' | 'valueBytes' | 'leases' | 'watchers' | 'streams' | 'rate' | 'seconds';
@@ -57,7 +59,7 @@ async function fill(client: Client, options: Arguments): Promise<void> {
 
 async function watch(client: Client, options: Arguments): Promise<void> {
   const { watchers, streams, keys } = options;
-  let [created, refused] = [0, 0];
+  let [sent, created, refused] = [0, 0, 0];
   for (let first = 0; first < Math.min(streams, watchers); first++) {
     const stream = client.watch((response) => {
       if (response.created) created++;
@@ -65,7 +67,9 @@ async function watch(client: Client, options: Arguments): Promise<void> {
     });
     for (let i = first; i < watchers; i += streams) {
       stream.send({ requestUnion: { $case: 'createRequest', value: { key: keyOf(i % keys) } } });
+      sent++;
     }
+    if ((first + 1) % STREAMS_AT_ONCE === 0) await until(() => created === sent, 'the watchers so far', PATIENCE);
   }
   await until(() => created === watchers, 'all watchers', PATIENCE);
   assert.equal(refused, 0, 'watchers were refused');
