@@ -15,8 +15,6 @@ const JSON_CALLS = CALLS.filter(({ method }) => httpPathOf(method.path) !== unde
 /** Request headers that change how a response is sent. They are tried on some of the calls. */
 const REQUEST_HEADERS: readonly Readonly<Record<string, string>>[] = [{ expect: '100-continue' }, { te: 'trailers' }];
 const WITH_HEADERS = /^(KV\/Range|Watch\/Watch) (success|large|failure)$/;
-/** Over HTTP/1, etcd discards the part of a body that it has not read when it first responds. These fit into one read. */
-const MAX_HTTP1_REQUESTS = 3;
 const CALL_TIMEOUT_MS = 60_000;
 
 interface Recorder {
@@ -28,12 +26,9 @@ function adapt(exchange: Exchange, transport: JsonTransport, { method }: Call): 
   const { requests, responses } = exchange;
   // A WebSocket cannot end its request stream.
   if (transport === WEB_SOCKET && method.requestStream) return { responses: requests.length, ...exchange };
-  if (transport !== HTTP1 || requests.length <= MAX_HTTP1_REQUESTS) return exchange;
-  return {
-    ...exchange,
-    requests: requests.slice(0, MAX_HTTP1_REQUESTS),
-    ...(responses !== undefined && { responses: MAX_HTTP1_REQUESTS }),
-  };
+  if (transport !== HTTP1 || requests.length <= 1) return exchange;
+  // Over HTTP/1, etcd discards the part of a body that it has not read when it first responds.
+  return { ...exchange, requests: requests.slice(0, 1), ...(responses !== undefined && { responses: 1 }) };
 }
 
 function record(
