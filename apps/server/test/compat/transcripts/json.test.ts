@@ -110,6 +110,18 @@ describe.skipIf(findEtcd() === undefined || findKontiki() === undefined).each(['
       expect(compareTranscripts(security === 'TLS' ? 'http/1 with TLS' : 'http/1', ...both)).toEqual([]);
     });
 
+    // etcd is the reference over a WebSocket, where it reads all requests.
+    it.each(['Watch/Watch burst of watchers', 'Lease/LeaseKeepAlive burst'])(
+      'answers all requests of a body on HTTP/1: %s',
+      async (name) => {
+        const call = JSON_CALLS.find((each) => each.name === name)!;
+        const wanted = await record(etcd, WEB_SOCKET, call);
+        const target = { endpoint: kontiki.server.endpoint, tls: kontiki.server.clientTls };
+        const got = await call.run(kontiki.client, (exchange) => recordJson(HTTP1, target, call, exchange));
+        expect(got['messages']).toBe(wanted['messages']);
+      },
+    );
+
     it('has the transcripts of etcd on WebSockets', async () => {
       const http1 = await (etcdHttp1 ??= recordHttp(etcd, HTTP1));
       const both = await Promise.all([recordWebSocket(etcd, http1), recordWebSocket(kontiki)]);
