@@ -45,7 +45,12 @@ export const GLOBAL_FLAGS: readonly Flag[] = [
     initial: true,
     usage: 'connect without TLS unless an endpoint or a certificate asks for it',
   },
-  { name: 'insecure-discovery', type: 'bool', initial: true, usage: 'accept non-TLS endpoints from SRV records' },
+  {
+    name: 'insecure-discovery',
+    type: 'bool',
+    initial: true,
+    usage: 'accept non-TLS endpoints from SRV records; with TLS flags or credentials, only if set explicitly',
+  },
   {
     name: 'insecure-skip-tls-verify',
     type: 'bool',

@@ -4,7 +4,10 @@ import { quote } from '../formats/go/quote.js';
 import { Exit, ExitCode } from '../process/exit.js';
 import type { Output } from '../process/host.js';
 
-/** The endpoints of `--endpoints`, or those in the SRV records of `--discovery-srv`. @throws Exit when the lookups fail */
+/**
+ * The endpoints of `--endpoints`, or those in the SRV records of `--discovery-srv`.
+ * @throws Exit when the lookups fail, or find only endpoints that are unsafe for the TLS flags or credentials
+ */
 export async function endpointsOf(flags: Flags, stderr: Output): Promise<readonly string[]> {
   const domain = flags.text('discovery-srv');
   // Lists that scripts make often end with a comma.
@@ -23,12 +26,35 @@ export async function endpointsOf(flags: Flags, stderr: Output): Promise<readonl
   if (failures.length === lookups.length) {
     throw new Exit(ExitCode.Error, `dns lookup errors: ${failures.join(' and ')}`);
   }
-  if (flags.isOn('insecure-discovery')) return found.length === 0 ? given : found;
-  for (const endpoint of found.filter(isPlain)) {
+  const isInsecure = flags.isOn('insecure-discovery');
+  if (found.length === 0) return given;
+  if (isInsecure && (flags.isSet('insecure-discovery') || !needsTls(flags))) return found;
+  // Anyone can get a public certificate for a host of their own. With `--insecure-discovery=false` it must name the domain.
+  const acceptsAnyHost = !isInsecure || flags.text('cacert') !== '' || flags.isOn('insecure-skip-tls-verify');
+  const secure = found.filter((endpoint) => !isPlain(endpoint) && (acceptsAnyHost || isInDomain(endpoint, domain)));
+  for (const endpoint of found.filter((each) => !secure.includes(each))) {
     stderr.write(`ignoring discovered insecure endpoint ${quote(endpoint)}\n`);
   }
-  const secure = found.filter((endpoint) => !isPlain(endpoint));
-  return secure.length === 0 ? given : secure;
+  if (secure.length > 0) return secure;
+  if (!isInsecure) return given;
+  const cause = found.every(isPlain)
+    ? 'name only endpoints without TLS, but TLS flags or credentials are given. To connect in plain text,'
+    : 'name TLS endpoints only outside that domain. Name their CA with --cacert, or, if you trust the records,';
+  throw new Exit(ExitCode.Error, `the SRV records of ${domain} ${cause} add --insecure-discovery`);
+}
+
+/** SRV records can be forged, so they must not take TLS away from a user who asks for it or sends a secret. */
+function needsTls(flags: Flags): boolean {
+  return (
+    ['cacert', 'cert', 'key', 'user', 'auth-jwt-token'].some((name) => flags.text(name) !== '') ||
+    flags.isOn('insecure-skip-tls-verify') ||
+    !flags.isOn('insecure-transport')
+  );
+}
+
+function isInDomain(endpoint: string, domain: string): boolean {
+  const dotted = (name: string): string => `.${name.toLowerCase().replace(/\.$/, '')}`;
+  return dotted(URL.parse(endpoint)?.hostname ?? '').endsWith(dotted(domain));
 }
 
 async function lookUp(service: string, scheme: string): Promise<readonly string[]> {
