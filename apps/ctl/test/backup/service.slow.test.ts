@@ -1,10 +1,16 @@
 /** What the service does beside recording: it reads its files back, prunes, and serves requests. */
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import { SeededRandom } from '@kontiki/std';
-import { describe, expect, it } from 'vitest';
+import { noopLogger, SeededRandom } from '@kontiki/std';
+import { systemClock } from '@kontiki/std/node';
+import { describe, expect, it, vi } from 'vitest';
 import { diskError } from '../../src/backup/errors.js';
 import { listBackup } from '../../src/backup/listing.js';
 import { pruneBackup } from '../../src/backup/prune.js';
+import { ClusterSource } from '../../src/backup/write/cluster-source.js';
+import { runInProcess } from '../in-process.js';
 import { emptyState } from './model/cluster-state.js';
 import { BucketPlace, DirectoryPlace } from './model/places.js';
 import { CIPHER, DAY_MS, World } from './model/world.js';
@@ -206,6 +212,45 @@ describe('retention', () => {
       await world.once({ fullEveryMs: 1, keep: { ageMs: DAY_MS } });
       expect((await fullRevisions(world)).includes(2)).toBe(hasConflict);
     }
+  });
+
+  /** The cluster has come back empty, and the real data, of revision 2, is older than a day. */
+  async function emptied(): Promise<World> {
+    const world = await backedUp(2);
+    world.cluster.replace(emptyState(world.cluster.state.clusterId));
+    for (let i = 0; i < 2; i++) {
+      await world.clock.advance(2 * DAY_MS);
+      await world.once({ fullEveryMs: 1 });
+    }
+    await world.clock.advance(2 * DAY_MS);
+    return world;
+  }
+
+  it('keeps the last point of a history until every member has reported that it has no conflict', async () => {
+    const world = await emptied();
+    for (const silent of [['a:1', 'b:1'], ['b:1'], []]) {
+      const metrics = async (endpoint: string) =>
+        silent.includes(endpoint) ? Promise.reject(new Error('timeout')) : new Map();
+      const source = new ClusterSource({ client: { endpoints: ['a:1', 'b:1'] }, metrics } as never);
+      Object.assign(world.cluster, { hasIdentityConflict: () => source.hasIdentityConflict() });
+      const warn = vi.fn();
+      await world.once({ keep: { ageMs: DAY_MS }, logger: { ...noopLogger, warn } });
+      expect((await fullRevisions(world)).includes(2)).toBe(silent.length > 0);
+      expect(String(warn.mock.calls).includes('cannot be read from every endpoint')).toBe(silent.length > 0);
+    }
+  });
+
+  it('`backup prune` leaves the last point of a history to `backup run`, which asks the cluster', async () => {
+    const world = await emptied();
+    using folder = mkdtempDisposableSync(join(tmpdir(), 'kontiki-prune-'));
+    for (const [name, bytes] of (world.place as BucketPlace).bucket.objects)
+      writeFileSync(join(folder.path, name), bytes);
+    using _now = vi.spyOn(systemClock, 'now').mockReturnValue(world.clock.now());
+    const pruned = await runInProcess(['backup', 'prune', '--from', folder.path, '--keep', '1d']);
+    expect((await runInProcess(['backup', 'verify', '--from', folder.path])).stdout).toMatch(/revisions? 2\b/);
+    expect(pruned).toMatchObject({ code: 0, stderr: expect.stringContaining('`backup run --keep` removes it') });
+    await world.once({ keep: { ageMs: DAY_MS } });
+    expect(await fullRevisions(world)).not.toContain(2);
   });
 });
 

@@ -87,18 +87,22 @@ export async function pruneAndLog(
 ): Promise<readonly string[]> {
   const endIfAborted = (): void => signal.throwIfAborted();
   const events = { onRead: endIfAborted, onRemoved: endIfAborted };
-  const earlierHistories = await source.hasIdentityConflict?.();
-  if (earlierHistories)
+  const hasConflict = source.hasIdentityConflict === undefined ? false : await source.hasIdentityConflict();
+  if (hasConflict)
     logger.warn('members have different cluster identities, so earlier histories are kept: run "kontikictl doctor"');
-  const { files, damage } = await pruneBackup({
+  const { files, damage, keptChains } = await pruneBackup({
     storage,
     scratch,
-    keep: { ...keep, earlierHistories },
+    keep: { ...keep, earlierHistories: hasConflict !== false },
     nowMs: clock.now(),
     isDryRun: false,
     isSound,
     ...events,
   });
+  if (hasConflict === undefined && keep.ageMs !== undefined && keptChains.length > 0) {
+    const hint = 'start all members, and list only members in --endpoints';
+    logger.warn('/metrics cannot be read from every endpoint, so earlier histories are kept', { hint });
+  }
   for (const reason of damage) logger.warn('a file of the backup cannot be used', { reason });
   const size = humanBytes(files.reduce((sum, { bytes }) => sum + bytes, 0));
   if (files.length > 0) logger.info('pruned the backup', { files: files.length, size });

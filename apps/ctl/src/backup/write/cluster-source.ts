@@ -31,7 +31,6 @@ export interface SourceSession extends Pick<Session, 'client' | 'call'> {
 export class ClusterSource implements BackupSource {
   readonly #session: SourceSession;
   #next = 0;
-  #hasIdentityConflict = false;
 
   constructor(session: SourceSession) {
     this.#session = session;
@@ -50,15 +49,14 @@ export class ClusterSource implements BackupSource {
     return this.#connectNext(signal, TIMEOUT_MS);
   }
 
-  async hasIdentityConflict(): Promise<boolean> {
+  async hasIdentityConflict(): Promise<boolean | undefined> {
     const asked = this.#session.client.endpoints.map((endpoint) => this.#session.metrics(endpoint, PROCESS_TIMEOUT_MS));
     const metrics = (await Promise.allSettled(asked)).flatMap((each) =>
       each.status === 'fulfilled' ? [each.value] : [],
     );
-    // While no member responds, the last result holds.
-    if (metrics.length > 0)
-      this.#hasIdentityConflict = metrics.some((each) => each.has('kontiki_server_identity_conflict_keys'));
-    return this.#hasIdentityConflict;
+    if (metrics.some((each) => each.has('kontiki_server_identity_conflict_keys'))) return true;
+    // A member that does not respond may be the only one that knows of a conflict.
+    return metrics.length === asked.length ? false : undefined;
   }
 
   async #connectNext(signal: AbortSignal, timeoutMs: number): Promise<SourceConnection> {

@@ -26,8 +26,11 @@ export interface Change {
 export interface BackupSource {
   /** The next call should use another member. The connection ends with the signal. */
   connect(signal: AbortSignal): Promise<SourceConnection>;
-  /** Whether a member is in contact with a machine of another cluster identity. Must not reject. Default: no. */
-  hasIdentityConflict?(): Promise<boolean>;
+  /**
+   * Whether a member is in contact with a machine of another cluster identity; undefined if a member cannot be asked.
+   * Must not reject. Without this method: no.
+   */
+  hasIdentityConflict?(): Promise<boolean | undefined>;
 }
 
 /**

@@ -16,7 +16,8 @@ export const prune: Run = withReasons(async ({ flags, host }) => {
   const backup = await openBackup(flags);
   const { files, keptChains, damage } = await pruneBackup({
     ...backup,
-    keep,
+    // Only the cluster knows whether an earlier history is the real one, and this command does not ask it.
+    keep: { ...keep, earlierHistories: true },
     nowMs: backup.openedMs,
     isDryRun,
     onRead: (bytes) => {
@@ -28,7 +29,8 @@ export const prune: Run = withReasons(async ({ flags, host }) => {
   for (const reason of damage) host.stderr.write(`${reason}\n`);
   for (const chain of keptChains) {
     host.stderr.write(
-      `The last point of chain ${chain} stays, because it ends an earlier history. Only --keep removes it\n`,
+      `The last point of chain ${chain} stays, because it ends an earlier history. ` +
+        'Only `backup run --keep` removes it, after it has checked that the cluster has no identity conflict\n',
     );
   }
   for (const { name } of files) host.stdout.write(`${name}\n`);
