@@ -192,6 +192,12 @@ describe('a run', () => {
     cluster.compact(6);
     await world.once();
     expect(await chains(world)).toBe(2);
+    // A run that finds a gap succeeds: the current state is stored, and only the compacted revision is refused.
+    for (const value of '67') cluster.put('a', value);
+    cluster.compact(8);
+    await world.once();
+    expect([await latest(world), world.health.breaks?.gapMs]).toEqual([8, world.clock.now() - 1]);
+    await expect(world.restore({ point: { kind: 'revision', revision: 7 } })).rejects.toThrow('is not in the backup');
   });
 
   it('writes nothing with other keys or none, unless it is told to', async () => {
