@@ -56,6 +56,7 @@ export {
   none,
   text,
 } from './typed/codec.js';
+export type { JsonForm } from './typed/json-form.js';
 export type { StandardIssue, StandardResult, StandardSchema } from './typed/standard-schema.js';
 export type { Duration } from './values/duration.js';
 export { type LeaseId, type LeaseRef, leaseId, type MemberId, memberId } from './values/ids.js';

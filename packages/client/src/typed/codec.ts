@@ -1,5 +1,6 @@
 import { check, isObject, type Kind } from '../arguments.js';
 import { isKeyValue } from '../values/key-value.js';
+import type { IfJsonChanges, JsonForm } from './json-form.js';
 import { checkPreserved, explainLoss, jsonLosses } from './json-loss.js';
 import { describeIssues, pathOf, resultOf, type StandardSchema, validate } from './standard-schema.js';
 
@@ -46,9 +47,11 @@ export const none: Codec<undefined, never> = {
  *
  * @example
  * json<{ port: number }>()                 // not validated
+ * json<{ at: Date }>()                     // reads { at: string }
  * json(z.object({ port: z.number() }))     // validated
  */
 export function json<In, Out>(schema: StandardSchema<In, Out>): Codec<Out, In>;
+export function json<T>(...noArguments: IfJsonChanges<T>): Codec<JsonForm<T>, JsonForm<T, true>>;
 export function json<T = unknown>(): Codec<T>;
 export function json(schema?: StandardSchema): Codec<unknown> {
   if (schema !== undefined) check('schema', schema, SCHEMA);

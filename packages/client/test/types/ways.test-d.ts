@@ -10,6 +10,7 @@ import {
   type Codec,
   createClient,
   type Decoded,
+  type JsonForm,
   json,
   type KeyValue,
   type MessageStream,
@@ -120,6 +121,31 @@ async function codecs(client: Client): Promise<void> {
   await client.store({ value: none }).put('a', '');
 }
 
+/** Without a schema, the type of what is read is the JSON form. */
+async function jsonForms(client: Client): Promise<void> {
+  type Visit = { at: Date; links?: URL[]; span: readonly [Date, number]; extra: unknown };
+  type Stored = { at: string; links?: string[]; span: readonly [string, number]; extra: unknown };
+  const visits = client.store({ value: json<Visit>() });
+  await visits.put('a', { at: new Date(), span: [new Date(), 1], extra: 1 });
+  const { value } = (await visits.get('a'))!;
+  expectTypeOf(value).toEqualTypeOf<Stored>();
+  await visits.put('a', value);
+  await visits.put('a', { ...value, at: new Date() });
+  expectTypeOf<JsonForm<Date | null>>().toEqualTypeOf<string | null>();
+  expectTypeOf(json<{ method(): void }>().decode).returns.toEqualTypeOf<{ method: undefined }>();
+
+  type Tree<Leaf> = Leaf | Tree<Leaf>[] | { [name: string]: Tree<Leaf> };
+  expectTypeOf(json<Tree<Date>>().decode).returns.toExtend<Tree<string>>();
+  // Types that JSON preserves, and type parameters, are unchanged.
+  expectTypeOf(json<Tree<number>>()).toEqualTypeOf<Codec<Tree<number>>>();
+  expectTypeOf(json<{ a?: { b: readonly 'c'[] } }>()).toEqualTypeOf<Codec<{ a?: { b: readonly 'c'[] } }>>();
+  expectTypeOf(json()).toEqualTypeOf<Codec<unknown>>();
+  void (<T>(): Codec<T> => json<T>());
+  void ((): Codec<{ port: number }> => json());
+  // @ts-expect-error a string is read
+  void ((): Codec<{ at: Date }> => json());
+}
+
 /** A custom schema, compatible by structure like those of validation libraries. */
 async function schemas(client: Client): Promise<void> {
   const port: StandardSchema<string, number> = {
@@ -196,4 +222,4 @@ async function browsers(): Promise<void> {
   await client.close();
 }
 
-export const promises: readonly unknown[] = [parts, tracing, codecs, schemas, tests, browsers];
+export const promises: readonly unknown[] = [parts, tracing, jsonForms, codecs, schemas, tests, browsers];
