@@ -79,7 +79,7 @@ export class QueueItem<V> implements AsyncClosable {
   /**
    * Deletes the item, and writes results in the same revision: `done([client.op.put('sum', '7')])`.
    *
-   * @throws EtcdError `LEASE_LOST` if other consumers can have it, or it was edited; then nothing is written.
+   * @throws EtcdError `LEASE_LOST` if other consumers can have it, or it was edited or deleted; then nothing is written.
    * `MAYBE_APPLIED` if a response was lost, and the cluster cannot be reached or no longer has the item
    */
   async done(results: readonly Op[] = []): Promise<void> {
@@ -87,10 +87,10 @@ export class QueueItem<V> implements AsyncClosable {
     // biome-ignore lint/complexity/noArguments: a parameter would make the mistake legal in TypeScript.
     refuseSurplus(arguments[1], 'done takes only the operations, and retries while the item is held');
     const { item, key, revision } = this.#claim;
-    // An edit after the claim has not been processed, and must not be deleted.
+    // An edit after the claim has not been processed, and must not be deleted. A missing key has revision 0.
     const txn = this.#space
       .txn()
-      .if(() => [this.guard, this.#space.when.mod(item).lt(revision)])
+      .if(() => [this.guard, this.#space.when.exists(item), this.#space.when.mod(item).lt(revision)])
       .then((t) => [t.delete(item), t.delete(key), ...results])
       .else((t) => [t.get(item, { as: 'none' })]);
     this.#stopWatching();
@@ -119,9 +119,12 @@ export class QueueItem<V> implements AsyncClosable {
     }
     this.#mayBeDone = false;
     const wasEdited = (kv?.modRevision ?? 0) > revision;
-    if (wasEdited) await this.#deleteClaim();
-    const problem = wasEdited ? 'was changed after it was taken' : 'is not held any more';
-    const loss = new EtcdError('LEASE_LOST', `${item} ${problem}: others may have it`);
+    if (wasEdited || kv === undefined) await this.#deleteClaim();
+    const problem =
+      kv === undefined
+        ? 'was deleted after it was taken, or done by another consumer: nothing was written'
+        : `${wasEdited ? 'was changed after it was taken' : 'is not held any more'}: others may have it`;
+    const loss = new EtcdError('LEASE_LOST', `${item} ${problem}`);
     await this.#lose(loss);
     throw loss;
   }

@@ -95,12 +95,13 @@ describe.each(['its own', 'a shared'])('an item that was taken with %s session',
     expect([again.value, await queue(client, 'q').size()]).toEqual(['new', 0]);
   });
 
-  it('is still done after it was deleted without its claim', async () => {
-    const { key, done } = await take();
+  it('is not done after it was deleted without its claim, and leaves no key', async () => {
+    const { item, key, done } = await take();
     await client.delete(key);
     await pass();
-    await done();
-    expect((await client.get('result'))?.version).toBe(1);
+    await expect(done()).rejects.toMatchObject({ ...LOST, message: expect.stringContaining('was deleted') });
+    expect(item.signal.reason).toMatchObject(LOST);
+    expect((await client.list({ prefix: '' }).all()).kvs).toEqual([]);
   });
 });
 
