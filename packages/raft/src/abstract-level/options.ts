@@ -56,7 +56,7 @@ const RANGE_OPTIONS: readonly string[] = ['gt', 'gte', 'lt', 'lte', 'limit', 're
 const SELECTORS: readonly string[] = ['prefix', 'start', 'end', 'from', 'to', 'key', 'range', 'sublevel'];
 
 const ENCODINGS: readonly string[] = ['keyEncoding', 'valueEncoding'];
-export const OPERATION_FIELDS: readonly string[] = ['sublevel', ...ENCODINGS];
+const OPERATION_FIELDS: readonly string[] = ['sublevel', ...ENCODINGS];
 
 /**
  * Refuses an option that is meant to select keys: without it, the call would read or delete all. Those of other modules
@@ -76,7 +76,15 @@ export function checkRangeOptions(caller: 'clear' | 'iterator', options: object)
   checkSpelling(caller, options);
 }
 
-/** A read would ignore `sublevel`. So do `put` and `del`, but Level's test suite requires them to accept it. @throws RaftError */
+/** `AbstractLevel` leaves `sublevel` set only if it is not of this database, and then omits its prefix. @throws RaftError */
+export function checkOperation(operation: object): void {
+  if ((operation as { readonly sublevel?: unknown }).sublevel) {
+    throw invalid('the option "sublevel" is no sublevel of this instance: create it with sublevel() of this instance');
+  }
+  checkSpelling('an operation of a batch', operation, OPERATION_FIELDS);
+}
+
+/** A read would ignore `sublevel`. @throws RaftError */
 export function checkReadOptions(caller: string, options: object): void {
   if ((options as { readonly sublevel?: unknown }).sublevel !== undefined) {
     throw invalid(`${caller} has no option "sublevel": call ${caller} on the sublevel`);

@@ -18,16 +18,17 @@ import type { CallOptions } from '../node/options.js';
 import type { RaftNode } from '../node/raft-node.js';
 import { abortDeferredCalls } from './abort-deferred-calls.js';
 import {
+  checkOperation,
   checkRangeOptions,
   checkReadOptions,
   checkSpelling,
-  OPERATION_FIELDS,
   type ReplicatedLevelOptions,
   splitOptions,
 } from './options.js';
 import { ReplicatedIterator } from './replicated-iterator.js';
 import { StandbyDeadline } from './standby-deadline.js';
 import { useStrictEncodings } from './strict-encodings.js';
+import { useSublevelOption } from './sublevel-option.js';
 
 /** An operation of a `change` event. It is not decoded, and its key includes the prefix of its sublevel. */
 export type ReplicatedChange =
@@ -121,6 +122,7 @@ export class ReplicatedLevel<K = string, V = string> extends AbstractLevel<strin
     const { member, others } = splitOptions(options);
     super({ ...MANIFEST, permanence: store.supports.permanence }, { ...others, keyEncoding, valueEncoding });
     useStrictEncodings(this);
+    useSublevelOption(this);
     this.#options = { ...options };
     this.#memberOptions = member;
     if (options.exclusive) {
@@ -279,7 +281,7 @@ export class ReplicatedLevel<K = string, V = string> extends AbstractLevel<strin
 
   /** @internal */
   _batch(operations: readonly ReplicatedChange[], options: WriteOptions): Promise<void> {
-    for (const operation of operations) checkSpelling('an operation of a batch', operation, OPERATION_FIELDS);
+    for (const operation of operations) checkOperation(operation);
     const changes = operations.map((each) => ({ key: each.key, value: each.type === 'put' ? each.value : undefined }));
     return this.#track(this.#write(changes, options));
   }

@@ -92,6 +92,42 @@ it('refuses options without which a call would use other keys', async () => {
   expect(await cluster.wait(db.keys({ highWaterMark: 1 } as object).all())).toEqual(['!s!a']);
 });
 
+it.each([false, true])('puts and deletes in the sublevel that an option names (with a hook: %s)', async (hasHook) => {
+  const [db] = await cluster.start();
+  if (hasHook) db.hooks.prewrite.add(() => {});
+  const [sublevel, sibling] = [db.sublevel<string, unknown>('s', { valueEncoding: 'json' }), db.sublevel('t')];
+  const options: object = { sublevel };
+  await cluster.wait(db.put('a', 'root'));
+  await cluster.wait(Promise.all([db.put('a', '1', options), sibling.put('b', '2', options)]));
+  expect(await cluster.wait(db.iterator().all())).toEqual([
+    ['!s!a', '"1"'],
+    ['!s!b', '"2"'],
+    ['a', 'root'],
+  ]);
+  await cluster.wait(Promise.all([db.del('a', options), sibling.del('b', options)]));
+  expect(await cluster.wait(db.iterator().all())).toEqual([['a', 'root']]);
+});
+
+it('refuses to write to a sublevel of another instance', async () => {
+  const [db, other] = await cluster.start();
+  const options = { sublevel: other.sublevel('s') };
+  for (const write of [
+    () => db.put('a', '1', options as object),
+    () => db.sublevel('t').del('a', options as object),
+    () => db.batch([{ type: 'put', key: 'a', value: '1', ...options }]),
+    () => db.batch().put('a', '1', options).write(),
+  ]) {
+    expect(await cluster.wait(write().then(() => 'accepted', String))).toContain('create it with sublevel()');
+  }
+  await cluster.wait(
+    db
+      .batch()
+      .put('a', '1', { sublevel: db.sublevel('s') })
+      .write(),
+  );
+  expect(await cluster.wait(db.keys().all())).toEqual(['!s!a']);
+});
+
 it('clears after earlier writes and before later ones', async () => {
   const [, db] = await cluster.start();
   await cluster.wait(db.put('later', 'old'));
