@@ -84,6 +84,39 @@ describe.skipIf(launchOptions === undefined)('in a browser', () => {
           results.push(await run().then(() => 'passed', (error) => name + ': ' + error));
         return [...new Set(results)];
       };`;
+    expect(await evaluate(contents, 'runSuite()')).toEqual(['passed']);
+  });
+
+  it.each(['root', "root.sublevel('a').sublevel('b')"])('commits to %s with strict durability', async (db) => {
+    const contents = `
+      import { openLevelBackend } from '@kontiki/mvcc/level';
+      import { Level } from 'level';
+      const durabilities = new Set();
+      const { transaction } = IDBDatabase.prototype;
+      IDBDatabase.prototype.transaction = function (...args) {
+        const created = transaction.apply(this, args);
+        if (created.mode === 'readwrite') durabilities.add(created.durability);
+        return created;
+      };
+      const open = (root = new Level('durable')) => openLevelBackend({ db: ${db} }).then((backend) => [backend, root]);
+      globalThis.run = async () => {
+        const [backend, root] = await open();
+        backend.put('t', Uint8Array.of(1), Uint8Array.of(7));
+        await backend.commit();
+        await root.close();
+        const [again, second] = await open();
+        const value = [...again.get('t', Uint8Array.of(1))];
+        await again.close();
+        await second.close();
+        // It would wait for a connection that was left open.
+        await Level.destroy('durable');
+        return { durabilities: [...durabilities], value };
+      };`;
+    expect(await evaluate(contents, 'run()')).toEqual({ durabilities: ['strict'], value: [7] });
+  });
+
+  /** Loads a module into a new page, and evaluates an expression there. */
+  async function evaluate(contents: string, expression: string): Promise<unknown> {
     const stdin = { contents, resolveDir: import.meta.dirname };
     const { outputFiles } = buildSync({
       stdin,
@@ -95,6 +128,6 @@ describe.skipIf(launchOptions === undefined)('in a browser', () => {
     const page = await browser.newPage();
     await page.goto(url);
     await page.evaluate(outputFiles[0]!.text);
-    expect(await page.evaluate('runSuite()')).toEqual(['passed']);
-  });
+    return page.evaluate(expression);
+  }
 });

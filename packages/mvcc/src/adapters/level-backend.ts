@@ -250,7 +250,7 @@ export class LevelBackend implements Backend, AsyncClosable {
     return this.history.bytes + this.#tables.bytes;
   }
 
-  /** Ignores `sync`: in LevelDB every commit is durable, but `browser-level` does not ask IndexedDB for durability. */
+  /** Ignores `sync`: every commit asks the database for durability. */
   commit(_options?: { readonly sync?: boolean }): Promise<void> {
     return this.#enqueue(() => this.#commit());
   }

@@ -15,6 +15,7 @@ import {
   TABLE,
   VERSION,
 } from './level-keys.js';
+import { openStrictWriter, type StrictWriter } from './level-strict-writer.js';
 import { SingleWriter } from './level-writers.js';
 
 /** Keys and values are bytes, whatever encodings the database has by default. */
@@ -85,6 +86,7 @@ export class LevelRecords {
   readonly checksums: LevelChecksums = new LevelChecksums();
   readonly #db: LevelStorage;
   readonly #writer: SingleWriter;
+  #strictWriter: StrictWriter | undefined;
   /** The record `n` without its digest; undefined while the database is being opened. */
   #state: Uint8Array | undefined;
 
@@ -96,6 +98,7 @@ export class LevelRecords {
   /** Opens the database, and prepares an empty one. Throws `CORRUPT` if it has something else in it. */
   async open(): Promise<void> {
     await this.#db.open();
+    this.#strictWriter = await openStrictWriter(this.#db);
     const formatKey = Uint8Array.of(FORMAT);
     const [format] = await this.#first(formatKey, Uint8Array.of(FORMAT, 0));
     if (format?.[1][0] === FORMAT_VERSION) return;
@@ -108,7 +111,9 @@ export class LevelRecords {
 
   /** Always synced: LevelDB syncs only its newest log file, so a power cut could lose an unsynced batch and keep later ones. */
   write(operations: LevelOperation[]): Promise<void> {
-    return this.#writer.run(() => this.#db.batch(operations, { ...BINARY, sync: true }));
+    return this.#writer.run(
+      () => this.#strictWriter?.(operations) ?? this.#db.batch(operations, { ...BINARY, sync: true }),
+    );
   }
 
   /** @throws Error if another backend has written, whose records would look like damage */
