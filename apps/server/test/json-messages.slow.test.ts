@@ -16,7 +16,7 @@ import {
 } from './json-clients.js';
 
 const MIB = 2 ** 20;
-/** Together just below 8 MiB. Their JSON exceeds the buffers of a socket. */
+/** Their JSON exceeds the buffers of a socket. */
 const KEYS = 8;
 const VALUE_BYTES = MIB - 100;
 const CLIENTS: readonly JsonClient[] = [http1Client, webSocketClient];
@@ -67,11 +67,18 @@ describe.each(['plaintext', 'TLS'])('with %s', (security) => {
     }
   }
 
-  it('a list of 8 MiB is one piece, and a longer one is complete', async () => {
-    await expectWhole(list('k'), { kvs: { length: KEYS } });
+  it('a list of many megabytes is one piece', async () => {
+    await expectWhole(list('j'), { kvs: { length: KEYS + 1 } });
+  });
+
+  it('so are the events of a revision that deletes as much', async () => {
+    const keys = Array.from({ length: KEYS + 1 }, (_, i) => Buffer.from(`d${i}`));
+    for (const key of keys) await ok(client.kv.put({ key, value: Buffer.alloc(VALUE_BYTES, key) }));
+    const { header } = await ok(client.kv.deleteRange({ key: Buffer.from('d'), rangeEnd: Buffer.from('e') }));
+    const watched = { key: btoa('d'), range_end: btoa('e'), start_revision: header!.revision, prev_kv: true };
     for (const send of CLIENTS) {
-      const pieces = await piecesOf(await send(target, list('j')));
-      expect(JSON.parse(pieces.join('')).kvs).toHaveLength(KEYS + 1);
+      const [, deleted] = await piecesOf(await send(target, request('/v3/watch', { create_request: watched })), 2);
+      expect(JSON.parse(deleted!).result.events).toHaveLength(keys.length);
     }
   });
 

@@ -1,7 +1,7 @@
 import { RpcError } from '@kontiki/daemon/grpc';
 import { JsonLength, JsonTranscoder } from '@kontiki/proto/json';
 import { type Clock, copy, EMPTY, pause, Semaphore } from '@kontiki/std';
-import { type LargeResponse, MAX_MEASURED_BYTES } from '../reads/large-response.js';
+import type { LargeResponse } from '../reads/large-response.js';
 
 /** Its conversion blocks the event loop for about a millisecond, and its JSON is a young object for V8. */
 const CHUNK_BYTES = 64 * 1024;
@@ -71,11 +71,11 @@ export class JsonConverter {
   /**
    * The length of all {@link chunks}, which an HTTP chunk and a WebSocket frame begin with. Unless the response knows it,
    * it is read an extra time, so that its JSON is never in memory.
-   * @returns `undefined` if the response is too long for that
+   * @returns `undefined` if the response can be read only once
    * @throws RpcError if the call fails meanwhile
    */
   async measure(type: string, response: LargeResponse, streamBytes?: number): Promise<number | undefined> {
-    if (response.jsonBytes !== undefined || response.byteLength > MAX_MEASURED_BYTES) return response.jsonBytes;
+    if (response.jsonBytes !== undefined) return response.jsonBytes;
     const preview = response.preview();
     if (preview === undefined) return undefined;
     const length = new JsonLength(type, response.byteLength);

@@ -1,9 +1,6 @@
 import type { MessageSource, Status } from '@kontiki/grpc';
 import { Deferred } from '@kontiki/std';
 
-/** The length in JSON of a longer response is not computed, so the gateway sends it in several chunks or frames. */
-export const MAX_MEASURED_BYTES: number = 8 * 1024 * 1024;
-
 export interface MeasuredSource extends MessageSource {
   /** The length of the message in JSON, if it is known. */
   readonly jsonBytes?: number | undefined;

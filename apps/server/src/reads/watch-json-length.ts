@@ -2,7 +2,6 @@ import type { EventItem } from '@kontiki/mvcc';
 import { decodeKeyValue } from '@kontiki/mvcc/internal';
 import { toJson } from '@kontiki/proto/json';
 import { concat } from '@kontiki/std';
-import { MAX_MEASURED_BYTES } from './large-response.js';
 
 /**
  * Computes the length that a watch response has in JSON, without converting its events. An HTTP chunk begins with its
@@ -11,11 +10,9 @@ import { MAX_MEASURED_BYTES } from './large-response.js';
 export class WatchJsonLength {
   /** Every event adds a comma: the first one's precedes this field. */
   #jsonBytes: number = '"events":[]'.length;
-  #entryBytes = 0;
 
-  /** `undefined` if the response is too long. */
-  get bytes(): number | undefined {
-    return this.#entryBytes > MAX_MEASURED_BYTES ? undefined : this.#jsonBytes;
+  get bytes(): number {
+    return this.#jsonBytes;
   }
 
   /** Adds the encoded fields before the events. They must include a header. */
@@ -24,8 +21,6 @@ export class WatchJsonLength {
   }
 
   event(event: EventItem): void {
-    this.#entryBytes += event.kvBytes + (event.prevKvBytes ?? 0);
-    if (this.#entryBytes > MAX_MEASURED_BYTES) return;
     this.#jsonBytes += ',{"kv":}'.length + entryLength(event.encodedKv);
     if (event.type === 'delete') this.#jsonBytes += '"type":"DELETE",'.length;
     if (event.prevKvBytes !== undefined) this.#jsonBytes += ',"prev_kv":'.length + entryLength(event.encodedPrevKv!);

@@ -65,6 +65,8 @@ export class LineFrames {
     this.#isFragmented = !isFinal;
     if (length < LENGTH_16) return Uint8Array.of(first, length);
     if (length < 2 ** 16) return Uint8Array.of(first, LENGTH_16, length >>> 8, length);
-    return Uint8Array.of(first, LENGTH_64, 0, 0, 0, 0, length >>> 24, length >>> 16, length >>> 8, length);
+    const header = Uint8Array.of(first, LENGTH_64, 0, 0, 0, 0, 0, 0, 0, 0);
+    new DataView(header.buffer).setBigUint64(2, BigInt(length));
+    return header;
   }
 }
