@@ -1,6 +1,8 @@
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { createClient } from '@kontiki/client';
+import { lock } from '@kontiki/client/recipes';
 import {
   Client,
   findEarlierKontiki,
@@ -10,7 +12,7 @@ import {
   type ServerOptions,
   ServerProcess,
 } from '@kontiki-tools/harness';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
 
 const etcd36 = findEtcdOf('3.6');
 const etcd37 = findEtcdOf('3.7');
@@ -164,17 +166,28 @@ it.skipIf(etcd36 === undefined || etcd37 === undefined)(
 );
 
 it.skipIf(earlier === undefined)(
-  'a cluster of 0.6.0 is upgraded and rolled back under load, and loses no write',
+  'a cluster of 0.6.0 is upgraded and rolled back under load, and loses no write and no lease',
   async () => {
     const old: ServerOptions = { kind: 'kontiki', kontiki: earlier! };
     await startCluster([old, old, old]);
     const { acknowledged, ended } = write();
+    // Each holder begins at another member.
+    const holders = members.map((_, first) =>
+      createClient({ endpoints: members.map((_, i) => members[(first + i) % members.length]!.server.clientUrl) }),
+    );
+    onTestFinished(async () => void (await Promise.all(holders.map((holder) => holder.close()))));
+    const locks = await Promise.all(holders.map((holder, i) => lock(holder, `locks/${i}`, { ttl: '10s' })));
+    await holders[0]!.put('leased', 'is never renewed', { ttl: '1h' });
+    const { lease } = (await holders[0]!.get('leased'))!;
     for (const program of [{ kind: 'kontiki' } as const, old]) {
       for (const member of members) {
         await member.replace(program);
         const count = acknowledged.size;
         await expect.poll(() => acknowledged.size, { timeout: 30_000 }).toBeGreaterThan(count + 150);
         await check(acknowledged);
+        expect(locks.map(({ isHeld }) => isHeld)).toEqual([true, true, true]);
+        expect(await holders[0]!.count({ prefix: 'locks/' })).toBe(locks.length);
+        expect(await holders[0]!.get('leased')).toMatchObject({ lease });
       }
     }
     isWriting = false;
