@@ -57,7 +57,6 @@ export const SUITES: Readonly<Record<'main' | 'volumes' | 'large' | 'sizes', Sui
       'volume-1ms-1500': 58,
       'volume-4ms-1500': 58,
       'replace-member': 85,
-      'disk-trouble': 80,
     },
   },
   large: {
