@@ -357,6 +357,14 @@ it('shows warnings and differing settings, which need no action by themselves', 
   expect(diagnoseWith({ all: withoutC, a }).warnings).toHaveLength(2);
 });
 
+it.each([
+  ['', 'move-in-from-etcd.md'],
+  ['0.8.0', 'upgrade.md'],
+])('links the right guide for a member with the Kontiki version %j', (kontikiVersion, page) => {
+  const { findings } = diagnoseWith({ all: { kontikiVersion: '0.7.0' }, c: { kontikiVersion } });
+  expect(findings.find(({ rule }) => rule === 'mixed-versions')?.guide).toContain(page);
+});
+
 it('names keys of the configuration file to members that ignore flags', () => {
   const [all, file] = [{ ...full, kontikiVersion: '0.7.0' }, { configFile: '/etc/k.yml' }];
   const remedy = remedyOf({ all: { ...all, ...file } });

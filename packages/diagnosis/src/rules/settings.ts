@@ -10,13 +10,14 @@ export function* checkSettings({ running, members }: Cluster): Iterable<Finding>
   const known = running.filter(({ server }) => versionOf(server) !== '');
   if (new Set(known.map(({ server }) => versionOf(server))).size > 1) {
     const minors = new Set(known.map(({ server }) => server.version?.split('.', 2).join('.')));
+    const isMoving = new Set(known.map(({ server }) => server.kontikiVersion === '')).size > 1;
     yield {
       rule: 'mixed-versions',
       severity: minors.size > 1 ? 'warning' : 'advice',
       summary: 'The members run different versions',
       evidence: known.map(({ label, server }) => `${label}: ${versionOf(server)}`),
-      remedy: [{ text: 'Save a snapshot, and complete the upgrade, one member at a time' }],
-      guide: 'docs/guides/upgrade.md',
+      remedy: [{ text: `Save a snapshot, and complete the ${isMoving ? 'move' : 'upgrade'}, one member at a time` }],
+      guide: isMoving ? 'docs/guides/move-in-from-etcd.md#while-both-servers-run' : 'docs/guides/upgrade.md',
     };
   }
   const vulnerable = known.filter(({ server }) => RELEASES_WITH_ADVISORIES.includes(server.kontikiVersion ?? ''));
