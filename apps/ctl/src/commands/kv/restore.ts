@@ -76,7 +76,7 @@ function limitsOfSnapshot(revision: number, compactedAt: number | undefined, pro
   return compactedAt === undefined
     ? `Keys that were deleted on purpose after revision ${revision} come back too. For one mistaken delete, ${undo}`
     : `The changes between the revisions ${revision} and ${compactedAt} are compacted: keys that were deleted on purpose then come back, ` +
-        `values that were written then are lost, and keys that were created then stay missing\nFor a later delete, ${undo}`;
+        `and the snapshot cannot bring back values that were written then\nFor a later delete, ${undo}`;
 }
 
 async function readSnapshot(
