@@ -1,13 +1,11 @@
-import { lookUpSrv } from '@kontiki/std/node';
-import { describe, expect, it, vi } from 'vitest';
+import dns from 'node:dns/promises';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import { inheritedFlags } from '../command-line/command.js';
 import { findCommand } from '../command-line/find.js';
 import { Flags } from '../command-line/flag.js';
 import { commandTree } from '../commands/all-commands.js';
 import { endpointsOf } from './discovery.js';
 import { readTls, tlsFlagsOf } from './settings.js';
-
-vi.mock(import('@kontiki/std/node'), async (original) => ({ ...(await original()), lookUpSrv: vi.fn() }));
 
 it('a discovered server needs a certificate for the domain, with --insecure-discovery=false', () => {
   const flags = new Flags(inheritedFlags(findCommand(commandTree('ctl'), ['get']).resolved));
@@ -18,9 +16,10 @@ it('a discovered server needs a certificate for the domain, with --insecure-disc
 
 describe('SRV records', () => {
   const [SECURE, PLAIN] = ['https://a.cluster.test:2379', 'http://b.cluster.test:2379'];
+  afterEach(() => void vi.restoreAllMocks());
 
   function discover(records: readonly string[], ...words: readonly string[]): Promise<readonly string[]> {
-    vi.mocked(lookUpSrv).mockImplementation(async (service) =>
+    vi.spyOn(dns, 'resolveSrv').mockImplementation(async (service) =>
       records
         .map((record) => new URL(record))
         .filter(({ protocol }) => (protocol === 'https:') === service.includes('-ssl'))
