@@ -101,7 +101,12 @@ function withEtcd(markdown: string, name: string): string {
     return insertBefore(text, 'kontikictl cluster init', 'cp ~/bin/etcd ~/bin/kontikid\n');
   }
   const restart = 'for i in 1 2 3; do ssh 10.0.0.$i sudo systemctl restart kontikid; done\n';
-  return insertBefore(markdown, 'kontikictl cert replace-ca switch', restart);
+  // etcd promotes no learner, so the deployment prints the command for that.
+  const deploy = 'kontikictl cluster deploy --package kontiki_*.deb';
+  const promote = `for try in {1..10}; do eval "$(sed -n 's/^etcd .* run: //p' deployed.txt)" && break; sleep 1; done`;
+  return insertBefore(markdown, 'kontikictl cert replace-ca switch', restart)
+    .replace(deploy, () => `${deploy} > deployed.txt; ${promote}`)
+    .replace('…, started, m4, …', '…, started, m4, …, false');
 }
 
 if (IS_THOROUGH) {

@@ -17,7 +17,7 @@ export const add: Run = async (invocation) => {
     ? `To start it and wait for its promotion, run this with the package that the others have: ${folder.command('cluster deploy --package FILE')}`
     : `Copy its folder, and start the member beside the folder:\n   ${folder.at(name)} to ${member.hosts[0]}: ${startCommand(name)}`;
   host.stdout.write(`Added ${name} as a learner. ${start}
-Kontiki promotes it when it has kept up for a minute. With etcd: kontikictl member promote ${id.toString(16)}
+Kontiki promotes it when it has kept up for a minute. With etcd, send this to the leader: kontikictl member promote ${id.toString(16)}
 `);
   for (const note of notes) host.stdout.write(`${note}\n`);
 };

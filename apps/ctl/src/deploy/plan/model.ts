@@ -131,6 +131,7 @@ export interface Usage {
   readonly hasRival: boolean;
   readonly revision: number | undefined;
   readonly committedIndex: number | undefined;
+  readonly isEtcd?: boolean;
 }
 
 /** What a cluster that has a quorum says about itself. */

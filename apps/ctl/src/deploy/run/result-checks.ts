@@ -16,11 +16,24 @@ import { Waiting } from './waiting.js';
 const { hashKV } = rpc.MaintenanceDefinition.methods;
 const RETRY_MS = 500;
 
-/** @throws Error if the leader does not promote the learner in time */
+/**
+ * Does not wait in a cluster with an etcd member, which promotes no learner, nor one that was added through it.
+ * @throws Error if the leader does not promote the learner in time
+ */
 export async function awaitPromotion(
-  { host, cluster, waitMs }: Site,
+  { host, folder, cluster, waitMs }: Site,
   { name, id, delayMs }: Step & { readonly kind: 'await-promotion' },
 ): Promise<void> {
+  const promote = `kontikictl member promote ${id.toString(16)}`;
+  if ([...(await cluster.usage()).values()].some(({ isEtcd }) => isEtcd)) {
+    // An etcd follower forwards this request without the login of a certificate, so it fails there.
+    const facts = (await cluster.survey()).cluster;
+    const leader = facts?.members.find((each) => each.id === facts.leader)?.name;
+    const url = folder.state.members.find((each) => each.name === leader)?.clientUrl ?? 'LEADER_URL';
+    const command = `ETCDCTL_ENDPOINTS=${shellWord(url)} ${promote}`;
+    host.stdout.write(`etcd does not promote learners. To make ${name} a voter, run: ${command}\n`);
+    return;
+  }
   const wait = new Waiting(host, delayMs + waitMs);
   for (;;) {
     const members = (await cluster.survey()).cluster?.members;
@@ -28,9 +41,7 @@ export async function awaitPromotion(
     if (member?.isLearner === false) return;
     if (members !== undefined && member === undefined) throw new Error(`${name} has been removed from the cluster`);
     if (wait.isOver) {
-      throw new Error(
-        `${name} is still a learner. Run \`kontikictl doctor\`, or promote it with \`kontikictl member promote ${id.toString(16)}\``,
-      );
+      throw new Error(`${name} is still a learner. Run \`kontikictl doctor\`, or promote it with \`${promote}\``);
     }
     wait.report(`${name} to keep up for ${delayMs / 1000} s`);
     await host.sleep(2 * RETRY_MS);

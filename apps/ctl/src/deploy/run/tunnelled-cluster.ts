@@ -90,6 +90,7 @@ export class TunnelledCluster implements Disposable {
         alarms: alarms.map(({ label }) => label('alarm_type')),
         hasLeader: metrics.get('etcd_server_has_leader') === 1,
         isLearner: metrics.get('etcd_server_is_learner') === 1,
+        isEtcd: !metrics.has('kontiki_server_memory_budget_bytes'),
         hasRival: metrics.get('kontiki_server_client_gate{state="restored_alone"}') === 1,
         revision: metrics.get('etcd_debugging_mvcc_current_revision'),
         committedIndex: metrics.get('etcd_server_proposals_committed_total'),
