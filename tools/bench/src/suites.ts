@@ -21,7 +21,7 @@ export interface Suite {
 /** A suite is stopped then. What it has finished is kept. */
 export const MAX_SUITE_MINUTES = 75;
 
-export const SUITES: Readonly<Record<'main' | 'volumes' | 'large' | 'sizes', Suite>> = {
+export const SUITES: Readonly<Record<'main' | 'large' | 'sizes', Suite>> = {
   main: {
     title: 'Benchmarks',
     command: 'npm run bench -- --save',
@@ -44,19 +44,6 @@ export const SUITES: Readonly<Record<'main' | 'volumes' | 'large' | 'sizes', Sui
       list: 12,
       watch: 12,
       empty: 30,
-    },
-  },
-  volumes: {
-    title: 'More loads on network volumes',
-    command: 'npm run bench -- --suite volumes --save',
-    page: 'volumes.md',
-    hasHeadline: false,
-    seconds: {
-      'volume-1ms-20-new': 65,
-      'volume-1ms-200': 58,
-      'volume-1ms-1500': 58,
-      'volume-4ms-1500': 58,
-      'replace-member': 85,
     },
   },
   large: {
