@@ -1,4 +1,4 @@
-import { findUnknownOption } from '@kontiki/std';
+import { ArgumentChecker } from '@kontiki/std';
 
 /**
  * - `BBOLT_INVALID`: neither meta page is valid: not a bbolt database, or damaged at its beginning.
@@ -51,8 +51,5 @@ export function badOption(name: string, rule: string, given: unknown): BboltErro
   return new BboltError('BBOLT_OPTION', `${name} must be ${rule}, not ${String(given)}`);
 }
 
-/** @throws BboltError `BBOLT_OPTION` for an option that would be ignored */
-export function refuseUnknownOptions(...args: Parameters<typeof findUnknownOption>): void {
-  const problem = findUnknownOption(...args);
-  if (problem !== undefined) throw new BboltError('BBOLT_OPTION', problem);
-}
+/** Throws BboltError `BBOLT_OPTION`. */
+export const checker: ArgumentChecker = new ArgumentChecker((message) => new BboltError('BBOLT_OPTION', message));

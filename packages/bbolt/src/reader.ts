@@ -1,6 +1,6 @@
 import { compare, printable } from '@kontiki/std';
 import { type CheckedTree, checkFile } from './check.js';
-import { BboltError, badOption, refuseUnknownOptions } from './errors.js';
+import { BboltError, badOption, checker } from './errors.js';
 import { PageFile } from './page-file.js';
 import { PageSet } from './page-set.js';
 import type { PageSource, Records } from './ports.js';
@@ -84,7 +84,7 @@ export class DatabaseReader {
    * @throws BboltError `BBOLT_CORRUPT`, `BBOLT_NO_BUCKET`, `BBOLT_OPTION`
    */
   async *records(bucket: BucketPath, options: RecordsOptions = {}): AsyncGenerator<Records, void, undefined> {
-    refuseUnknownOptions('records', options, { chunk: true, reuseMemory: true });
+    checker.options('records', options, { chunk: true, reuseMemory: true });
     const { chunk = 1000, reuseMemory = false } = options;
     if (!Number.isInteger(chunk) || chunk < 1) throw badOption('chunk', 'a whole number from 1 on', chunk);
     const { root, path } = await this.#findBucket(bucket);

@@ -1,5 +1,5 @@
 import { checkBytes, compare, EMPTY, type OptionNames, printable } from '@kontiki/std';
-import { BboltError, badOption, refuseUnknownOptions } from './errors.js';
+import { BboltError, badOption, checker } from './errors.js';
 import { LeafBuilder } from './leaf-builder.js';
 import { LeafSizer } from './leaf-sizer.js';
 import { writeMeta } from './meta.js';
@@ -59,7 +59,7 @@ export class DatabaseWriter {
 
   /** @throws BboltError `BBOLT_OPTION` */
   constructor(sink: PageSink, options: WriterOptions = {}) {
-    refuseUnknownOptions('new DatabaseWriter', options, OPTION_NAMES);
+    checker.options('new DatabaseWriter', options, OPTION_NAMES);
     const { pageSize = 4096, fillPercent = 90, leafPages = 1, txid = 2, frontOnly = false } = options;
     if (!isPageSize(pageSize)) {
       throw badOption('pageSize', `a power of two from ${MIN_PAGE_BYTES} to ${MAX_PAGE_BYTES}`, pageSize);

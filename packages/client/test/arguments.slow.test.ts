@@ -415,7 +415,7 @@ describe('unknown options', () => {
       'there is no option "interceptors" here: createClient of @kontiki/client/grpc-js has it',
     );
     expect(await refusalOf(() => createClient({ endpoints: 'a', retry: { atempts: 1 } } as never))).toBe(
-      'there is no option "retry.atempts" here: the options are attempts, base, max',
+      'there is no option "retry.atempts" here: did you mean "attempts"?',
     );
     expect(await refusalOf(() => web.createClient({ endpoints: 'a', tls: {} } as never))).toContain('"tls"');
   });

@@ -1,4 +1,4 @@
-import { checkOptions, findUnknownOption } from '@kontiki/std';
+import { ArgumentChecker } from '@kontiki/std';
 
 export type GrpcErrorCode = 'GRPC_BAD_OPTION' | 'GRPC_MISUSED' | 'GRPC_NO_SERVER';
 
@@ -17,17 +17,5 @@ export class GrpcError extends Error {
   }
 }
 
-/** Checks what the types say. @throws GrpcError GRPC_BAD_OPTION */
-export function requireOptions(...args: Parameters<typeof checkOptions>): void {
-  try {
-    checkOptions(...args);
-  } catch (error) {
-    throw new GrpcError('GRPC_BAD_OPTION', (error as Error).message);
-  }
-}
-
-/** @throws GrpcError GRPC_BAD_OPTION for an option that would be ignored */
-export function refuseUnknownOptions(...args: Parameters<typeof findUnknownOption>): void {
-  const problem = findUnknownOption(...args);
-  if (problem !== undefined) throw new GrpcError('GRPC_BAD_OPTION', problem);
-}
+/** Throws GrpcError GRPC_BAD_OPTION. */
+export const checker: ArgumentChecker = new ArgumentChecker((message) => new GrpcError('GRPC_BAD_OPTION', message));

@@ -325,9 +325,7 @@ describe('wrong use', () => {
     expect(() => create({ address: '127.0.0.1:1' })).toThrow(
       "must be a Clock, such as systemClock of '@kontiki/std/node'",
     );
-    expect(() => new GrpcServer(wrong({}))).toThrow(
-      'new GrpcServer: the option methods must be an object, but is missing',
-    );
+    expect(() => new GrpcServer(wrong({}))).toThrow('new GrpcServer: methods must be an object, not undefined');
   });
 
   it.each<[string, Method]>([

@@ -1,5 +1,14 @@
 /* Checks at run time what the types say. An option that is ignored would make a call read or change something else. */
-import { AssertionError, assert, checkBytes, checkOptionNames, checkOptions, type OptionNames } from '@kontiki/std';
+import {
+  AssertionError,
+  assert,
+  CLOCK,
+  checkBytes,
+  checkOptionNames,
+  OBJECT,
+  type OptionNames,
+  required,
+} from '@kontiki/std';
 import type { MvccOptions, ReplaceOptions } from './options.js';
 import { type Compare, checkTargetAndResult } from './txn/compare.js';
 import type { DeleteOp, PutOp, RangeOp, Txn, TxnOp } from './txn/txn.js';
@@ -8,8 +17,8 @@ import type { WatchHubOptions } from './watch/watch-hub.js';
 import type { WatchOptions } from './watch/watcher.js';
 
 const STORE: OptionNames<MvccOptions> = {
-  backend: true,
-  clock: true,
+  backend: required(OBJECT),
+  clock: required(CLOCK),
   logger: true,
   compactionBatchLimit: true,
   compactionPauseMs: true,
@@ -90,7 +99,6 @@ const SORT_ORDERS: readonly string[] = ['none', 'ascend', 'descend'];
 const SORT_TARGETS: readonly string[] = ['key', 'version', 'create', 'mod', 'value'];
 
 export function checkStoreOptions(options: MvccOptions): void {
-  checkOptions('MvccStore.open', options, { backend: 'object', clock: 'clock' });
   checkOptionNames('MvccStore.open', options, STORE);
   checkOptionNames('watch of MvccStore.open', options.watch, WATCH_LIMITS);
 }

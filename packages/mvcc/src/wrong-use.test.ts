@@ -15,7 +15,7 @@ describe('opening', () => {
 
   it.each([
     [undefined, 'MvccStore.open needs an object with the options backend, clock'],
-    [{ clock }, 'the option backend must be an object, but is missing'],
+    [{ clock }, 'backend must be an object, not undefined'],
     [{ clock, backend: Promise.resolve() }, 'such as the result of `await openFileBackend(…)`'],
   ])('names the missing option: %#', async (options, message) => {
     await expect(open(options)).rejects.toThrow(message);

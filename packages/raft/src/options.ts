@@ -1,4 +1,4 @@
-import { findUnknownOption, namesOf, withDefaults } from '@kontiki/std';
+import { ArgumentChecker, FLAG, namesOf, withDefaults } from '@kontiki/std';
 import { RaftError } from './errors.js';
 import { NO_NODE, type NodeId } from './types.js';
 
@@ -77,7 +77,7 @@ export function resolveOptions(options: RaftOptions): ResolvedOptions {
     directReads: forNone,
     followerCommit: forNone,
   };
-  checkNames('raft', options, namesOf(defaults));
+  checker.options('raft', options, { ...namesOf(defaults), preVote: FLAG, checkQuorum: FLAG });
   const resolved = withDefaults(defaults, options);
   if (resolved.id === NO_NODE) throw invalid('id must not be 0');
   for (const field of [
@@ -97,7 +97,6 @@ export function resolveOptions(options: RaftOptions): ResolvedOptions {
   for (const field of ['directReads', 'followerCommit'] as const) {
     if (typeof resolved[field] !== 'function') throw invalid(`${field} must be a function, such as () => true`);
   }
-  checkFlags({ preVote: resolved.preVote, checkQuorum: resolved.checkQuorum });
   if (typeof resolved.firstEntry !== 'function') throw invalid('firstEntry must be a function that returns bytes');
   if (resolved.electionTicks <= resolved.heartbeatTicks) {
     throw invalid(
@@ -119,16 +118,5 @@ export function invalid(message: string): RaftError {
   return new RaftError('INVALID_OPTIONS', message);
 }
 
-/** Throws RaftError INVALID_OPTIONS for an option that would be ignored. */
-export function checkNames(caller: string, options: unknown, names: Readonly<Record<string, true>>): void {
-  const problem = findUnknownOption(caller, options, names);
-  if (problem !== undefined) throw invalid(problem);
-}
-
-/** The text 'false', as from an environment variable, would count as true. Throws RaftError INVALID_OPTIONS. */
-export function checkFlags(flags: Readonly<Record<string, unknown>>): void {
-  for (const [name, value] of Object.entries(flags)) {
-    if (value === undefined || typeof value === 'boolean') continue;
-    throw invalid(`${name} must be true or false, is ${String(value)} (${typeof value})`);
-  }
-}
+/** Throws RaftError INVALID_OPTIONS. */
+export const checker: ArgumentChecker = new ArgumentChecker(invalid);

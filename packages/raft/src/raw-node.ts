@@ -15,7 +15,7 @@ import type { MembershipChange } from './membership/change.js';
 import { encodeChange } from './membership/codec.js';
 import { toConfState } from './membership/configuration.js';
 import type { Message, ProposedEntry } from './message.js';
-import { checkNames } from './options.js';
+import { checker } from './options.js';
 import type { Persist, ReadState, Ready } from './ready.js';
 import { type RaftStatus, statusOf } from './status.js';
 import {
@@ -64,7 +64,7 @@ export class RawNode {
 
   /** Throws RaftError INVALID_OPTIONS, LOG_LOST. */
   constructor(options: StateOptions) {
-    checkNames('new RawNode', options, OPTION_NAMES);
+    checker.options('new RawNode', options, OPTION_NAMES);
     this.#state = new State(options);
     this.#persistQueue = new PersistQueue(options.hardState ?? { term: 0, vote: NO_NODE, commit: 0 });
     this.#softState = this.#soft();
@@ -216,7 +216,7 @@ export class RawNode {
    * @param options.canPersist if false, no batch for the disk is returned; it continues to grow. Default true.
    */
   ready(options: { readonly canPersist?: boolean } = {}): Ready | undefined {
-    checkNames('ready', options, READY_OPTIONS);
+    checker.options('ready', options, READY_OPTIONS);
     const state = this.#state;
     flushOfferedReads(state);
     if (state.role === 'leader') {

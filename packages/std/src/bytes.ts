@@ -2,7 +2,9 @@
  * Byte strings in two forms: `Uint8Array` for I/O; *latin1 strings* for storing and comparing many of them in memory. These
  * have one UTF-16 unit per byte (V8 stores one byte each) and the same order as the bytes.
  */
+
 import { AssertionError } from './assert.js';
+import { isBytes } from './value-types.js';
 
 /** An empty array, shared. */
 export const EMPTY: Uint8Array = new Uint8Array(0);
@@ -13,8 +15,7 @@ export const EMPTY: Uint8Array = new Uint8Array(0);
  * @param name  the argument, for the message
  */
 export function checkBytes(value: unknown, name: string): asserts value is Uint8Array {
-  // Arrays of another realm, such as those of Jest, are no instances.
-  if (value instanceof Uint8Array || Object.prototype.toString.call(value) === '[object Uint8Array]') return;
+  if (isBytes(value)) return;
   const actual = value === null ? 'null' : typeof value === 'object' ? value.constructor?.name : typeof value;
   const remedy = typeof value === 'string' ? ': convert text with Buffer.from(text)' : '';
   throw new AssertionError(`${name} must be a Uint8Array, not ${actual}${remedy}`);

@@ -14,14 +14,14 @@ it.each([
   ['data', 'open needs an object with the options clock, fileSystem, directory, head'],
   [
     { ...options, clock: undefined },
-    "open: the option clock must be a Clock, such as systemClock of '@kontiki/std/node', but is missing",
+    "open: clock must be a Clock, such as systemClock of '@kontiki/std/node', not undefined",
   ],
   [
     { ...options, fileSystem: {} },
-    "open: the option fileSystem must be a FileSystem, such as nodeFileSystem of '@kontiki/std/node', but is an object without its methods",
+    "open: fileSystem must be a FileSystem, such as nodeFileSystem of '@kontiki/std/node', not an object",
   ],
-  [{ ...options, directory: '' }, 'open: the option directory must be a path, but is empty'],
-  [{ ...options, head: null }, 'open: the option head must be a function, but is null'],
+  [{ ...options, directory: '' }, 'open: directory must be a path, not ""'],
+  [{ ...options, head: null }, 'open: head must be a function, not null'],
 ])('names what is missing, and the remedy: %#', (given, message) => {
   expect(() => checkOptions('open', given, REQUIRED)).toThrow(new AssertionError(message));
 });

@@ -1,47 +1,31 @@
-import { assert } from './assert.js';
-
-interface Kind {
-  matches(value: unknown): boolean;
-  /** What the option must be, for the message. */
-  readonly wanted: string;
-}
-
-const hasMethod =
-  (name: string) =>
-  (value: unknown): boolean =>
-    typeof (value as Record<string, unknown> | null | undefined)?.[name] === 'function';
+/* The checks of options for the packages that report wrong use with `AssertionError`. */
+import { ArgumentChecker, type OptionTable } from './argument-checker.js';
+import { AssertionError } from './assert.js';
+import { CALLBACK, CLOCK, FILE_SYSTEM, type Kind, OBJECT, PATH, required } from './kinds.js';
 
 type KindName = 'clock' | 'fileSystem' | 'path' | 'function' | 'object';
 
 const KINDS: Readonly<Record<KindName, Kind>> = {
-  clock: { matches: hasMethod('monotonic'), wanted: "a Clock, such as systemClock of '@kontiki/std/node'" },
-  fileSystem: {
-    matches: hasMethod('makeDirectory'),
-    wanted: "a FileSystem, such as nodeFileSystem of '@kontiki/std/node'",
-  },
-  path: { matches: (value) => typeof value === 'string' && value !== '', wanted: 'a path' },
-  function: { matches: (value) => typeof value === 'function', wanted: 'a function' },
-  object: { matches: (value) => typeof value === 'object' && value !== null, wanted: 'an object' },
+  clock: CLOCK,
+  fileSystem: FILE_SYSTEM,
+  path: PATH,
+  function: CALLBACK,
+  object: OBJECT,
 };
 
+const checker = new ArgumentChecker((message) => new AssertionError(message));
+
 /**
- * Checks at run time that required options are present, for callers without types. Throws `AssertionError` with the remedy.
+ * Throws `AssertionError` with the remedy for an option that is not in the table, or not of its kind there.
  *
  * @param caller  the called function, for the message
  */
-export function checkOptions(caller: string, options: unknown, required: Readonly<Record<string, KindName>>): void {
-  const names = Object.keys(required).join(', ');
-  assert(typeof options === 'object' && options !== null, `${caller} needs an object with the options ${names}`);
-  for (const [name, kind] of Object.entries(required)) {
-    const value = (options as Readonly<Record<string, unknown>>)[name];
-    const { matches, wanted } = KINDS[kind];
-    assert(matches(value), `${caller}: the option ${name} must be ${wanted}, but is ${describe(value)}`);
-  }
+export function checkOptionNames(caller: string, options: unknown, table: OptionTable): void {
+  checker.options(caller, options, table);
 }
 
-function describe(value: unknown): string {
-  if (value === undefined) return 'missing';
-  if (value === null) return 'null';
-  if (value === '') return 'empty';
-  return typeof value === 'object' ? 'an object without its methods' : `a ${typeof value}`;
+/** Throws `AssertionError` with the remedy if one of these options is missing or invalid. There may be others. */
+export function checkOptions(caller: string, options: unknown, needed: Readonly<Record<string, KindName>>): void {
+  const table = Object.entries(needed).map(([name, kind]) => [name, required(KINDS[kind])]);
+  checker.properties(caller, options, Object.fromEntries(table));
 }

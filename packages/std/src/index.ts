@@ -7,6 +7,14 @@
 
 export { failAtExit } from './adapters/fail-at-exit.js';
 export { warnOnce } from './adapters/warn-once.js';
+export {
+  ArgumentChecker,
+  findUnknownOption,
+  namesOf,
+  type OptionNames,
+  type OptionTable,
+  type Remedy,
+} from './argument-checker.js';
 export { AssertionError, assert, unreachable } from './assert.js';
 export type { AsyncClosable } from './async-dispose.js';
 export {
@@ -25,7 +33,7 @@ export {
   viewOf,
   writeUint32,
 } from './bytes.js';
-export { checkOptions } from './check-options.js';
+export { checkOptionNames, checkOptions } from './check-options.js';
 export type { Clock, Timer } from './clock.js';
 export { crc32c } from './crc32c.js';
 export { Deferred } from './deferred.js';
@@ -41,14 +49,39 @@ export {
   isNoSpace,
   type OpenFileOptions,
 } from './file-system.js';
+export { findMisspelt } from './find-misspelt.js';
 export { guardCallbacks } from './guard-callbacks.js';
 export { Heap } from './heap.js';
 export { IntervalTree } from './interval-tree.js';
+export {
+  AMOUNT,
+  BYTES,
+  CALLBACK,
+  CHECKED,
+  CLOCK,
+  COUNT,
+  FILE_SYSTEM,
+  FLAG,
+  type Kind,
+  type KindsOf,
+  listOf,
+  made,
+  NAME,
+  OBJECT,
+  oneOf,
+  orInfinity,
+  PATH,
+  POSITIVE,
+  RANDOM,
+  required,
+  SIGNAL,
+  secret,
+  TEXT,
+} from './kinds.js';
 export { LargeMap, LargeSet } from './large-map.js';
 export { type LogFields, type Logger, noopLogger } from './logger.js';
 export { messageOf } from './message-of.js';
 export { type Counter, type Gauge, type Histogram, noopCounter, noopGauge, noopHistogram } from './metrics.js';
-export { checkOptionNames, findMisspelt, findUnknownOption, namesOf, type OptionNames } from './option-names.js';
 export { PagedArray } from './paged-array.js';
 export { PagedColumn } from './paged-column.js';
 export { type Random, SeededRandom } from './random.js';
@@ -56,6 +89,7 @@ export { replaceFile } from './replace-file.js';
 export { type Backoff, backoffMs, pause, type RetryOptions, retry } from './retry.js';
 export { type Permit, type PermitOptions, Semaphore } from './semaphore.js';
 export { type Synchronous, synchronous } from './synchronous.js';
+export { describeValue, hasTag, isBytes, isObject } from './value-types.js';
 export {
   bigVarintSize,
   int64Of,

@@ -414,10 +414,10 @@ describe('wrong use', () => {
 
   it.each([
     [undefined, 'needs an object with the options fileSystem, directory, clock, head'],
-    [{ ...given, fileSystem: undefined }, 'the option fileSystem must be a FileSystem, such as nodeFileSystem'],
-    [{ ...given, clock: undefined }, 'the option clock must be a Clock, such as systemClock'],
-    [{ ...given, directory: undefined }, 'the option directory must be a path, but is missing'],
-    [{ ...given, head: undefined }, 'the option head must be a function, but is missing'],
+    [{ ...given, fileSystem: undefined }, 'fileSystem must be a FileSystem, such as nodeFileSystem'],
+    [{ ...given, clock: undefined }, 'clock must be a Clock, such as systemClock'],
+    [{ ...given, directory: undefined }, 'directory must be a path, not undefined'],
+    [{ ...given, head: undefined }, 'head must be a function, not undefined'],
   ])('names the missing option, and creates nothing: %#', async (wrong, message) => {
     const asOptions = wrong as unknown as OpenOptions;
     await expect(Wal.create(asOptions)).rejects.toThrow(`Wal.create${wrong ? ':' : ''} ${message}`);

@@ -1,7 +1,5 @@
-import { editDistance } from '@kontiki/std';
+import { findMisspelt } from '@kontiki/std';
 import { type Command, nameOf, pathOf, type ResolvedCommand, withoutAdditions } from './command.js';
-
-const MAX_EDITS = 2;
 
 /** Words of shells, etcdctl 2, Consul and Redis, with the command lines that do the same here. */
 const EQUIVALENTS: readonly (readonly [words: readonly string[], lines: readonly string[]])[] = [
@@ -75,12 +73,10 @@ function nested(groups: readonly Command[], typed: string): readonly string[] {
 }
 
 /** The commands that begin with the word, and those that are few typing mistakes away. */
-function similar({ commands = [], isAddition }: Command, typed: string): readonly string[] {
+function similar({ commands = [] }: Command, typed: string): readonly string[] {
   const close = commands.filter((command) => {
     const name = nameOf(command).toLowerCase();
-    // etcdctl's commands keep its limit. Two edits turn any short word into `du` or `kv`.
-    const maxEdits = isAddition || command.isAddition ? Math.min(MAX_EDITS, typed.length - 2) : MAX_EDITS;
-    return name.startsWith(typed) || editDistance(typed, name) <= maxEdits;
+    return name.startsWith(typed) || findMisspelt(typed, [name]) !== undefined;
   });
   return withoutAdditions(close).map(nameOf);
 }

@@ -1,4 +1,4 @@
-import { editDistance } from '@kontiki/std';
+import { findMisspelt } from '@kontiki/std';
 import { nameOf, type ResolvedCommand } from '../command-line/command.js';
 import type { Flags } from '../command-line/flag.js';
 import type { InvalidFlag } from '../command-line/parse.js';
@@ -23,9 +23,6 @@ const EQUIVALENTS: Readonly<Record<string, readonly string[]>> = {
   rev: ['--revision'],
 };
 
-/** Shorter names are too close to each other to tell a typing mistake. */
-const MIN_TYPO_LENGTH = 4;
-
 /**
  * The cause and the remedy for a flag that was rejected. `%s` stands for the program. The user's words are not repeated,
  * because they may contain a password.
@@ -43,9 +40,7 @@ export function flagHint(resolved: ResolvedCommand, { word, args }: InvalidFlag,
   if (path === 'put' && /^-[\d.]|^---/.test(word))
     return 'a value that begins with "-" is read as a flag, except after "--": "%s put -- KEY VALUE"';
   const names = [...flags.all].map(({ name }) => name);
-  const meant =
-    names.find((name) => EQUIVALENTS[name]?.includes(typed)) ??
-    names.find((name) => typed.length - 2 >= MIN_TYPO_LENGTH && editDistance(typed.slice(2), name) === 1);
+  const meant = names.find((name) => EQUIVALENTS[name]?.includes(typed)) ?? findMisspelt(typed.slice(2), names);
   return meant === undefined ? separator : `did you mean --${meant}?`;
 }
 

@@ -1,6 +1,7 @@
 /** The values of flags and configuration files, parsed as Go programs do. */
+
+export { findMisspelt as closestMatch } from '@kontiki/std';
 export { parseBoolean } from './boolean.js';
-export { closestMatch } from './closest-match.js';
 export { parseLongDuration } from './duration.js';
 export { canonicalHost, isHostName } from './host.js';
 export { parseInteger, parseMagnitude } from './integer.js';

@@ -23,7 +23,6 @@ function problemOf(options: CallOptions): string | undefined {
   let isUsual = typeof options === 'object';
   for (const name in options) isUsual &&= name === 'metadata' || name === 'timeoutMs' || name === 'signal';
   if (isUsual) return undefined;
-  if (options instanceof AbortSignal) return 'pass the signal inside an object, as in { signal }';
   return findUnknownOption('a call', options, OPTION_NAMES);
 }
 

@@ -1,5 +1,5 @@
 import { namesOf, withDefaults } from '@kontiki/std';
-import { GrpcError, refuseUnknownOptions } from '../errors.js';
+import { checker, GrpcError } from '../errors.js';
 import { LARGEST_WINDOW_BYTES } from '../frames/frame.js';
 import type { KeepaliveOptions } from './keepalive.js';
 
@@ -36,7 +36,7 @@ const DEFAULTS: ChannelLimits = {
 
 /** @throws GrpcError GRPC_BAD_OPTION */
 export function channelLimitsOf(given: ChannelLimitOptions): ChannelLimits {
-  refuseUnknownOptions('keepalive', given.keepalive, namesOf(DEFAULTS.keepalive));
+  checker.options('keepalive', given.keepalive, namesOf(DEFAULTS.keepalive));
   const keepalive = withDefaults(DEFAULTS.keepalive, given.keepalive);
   const limits = withDefaults(DEFAULTS, { ...given, keepalive });
   const { connectTimeoutMs, maxMessageBytes, streamWindowBytes, maxWaitingCalls, userAgent } = limits;

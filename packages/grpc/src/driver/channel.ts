@@ -1,4 +1,13 @@
-import { type AsyncClosable, type Clock, checkBytes, type OptionNames, type Timer } from '@kontiki/std';
+import {
+  type AsyncClosable,
+  CLOCK,
+  type Clock,
+  checkBytes,
+  NAME,
+  type OptionNames,
+  required,
+  type Timer,
+} from '@kontiki/std';
 import { parseAddress } from '../client/address.js';
 import type { CallOptions, ClientCall } from '../client/call.js';
 import type { ClientConnection } from '../client/connection.js';
@@ -6,7 +15,7 @@ import { Dispatcher } from '../client/dispatcher.js';
 import { badOption, type ChannelLimitOptions, channelLimitsOf, checkHeader } from '../client/options.js';
 import { type ClientStream, StreamCall } from '../client/stream-call.js';
 import { UnaryCall } from '../client/unary-call.js';
-import { refuseUnknownOptions, requireOptions } from '../errors.js';
+import { checker } from '../errors.js';
 import { BlockPool } from '../frames/output.js';
 import type { Expiring } from '../timing/deadlines.js';
 import { ClientSocket, type TlsMaterial } from './client-socket.js';
@@ -27,10 +36,10 @@ export interface GrpcChannelOptions extends ChannelLimitOptions {
 }
 
 const OPTION_NAMES: OptionNames<GrpcChannelOptions> = {
-  address: true,
+  address: required(NAME),
   tls: true,
   authority: true,
-  clock: true,
+  clock: required(CLOCK),
   privateSetting: true,
   connectTimeoutMs: true,
   keepalive: true,
@@ -62,8 +71,7 @@ export class GrpcChannel implements AsyncClosable {
 
   /** @throws GrpcError GRPC_BAD_OPTION */
   constructor(options: GrpcChannelOptions) {
-    requireOptions('new GrpcChannel', options, { address: 'path', clock: 'clock' });
-    refuseUnknownOptions('new GrpcChannel', options, OPTION_NAMES);
+    checker.options('new GrpcChannel', options, OPTION_NAMES);
     const { address: target, tls, authority, clock, privateSetting, ...limitOptions } = options;
     const limits = channelLimitsOf(limitOptions);
     const address = parseAddress(target);

@@ -1,6 +1,17 @@
 import type { Socket } from 'node:net';
-import { type Clock, guardCallbacks, type Logger, noopLogger, type OptionNames, type Timer } from '@kontiki/std';
-import { refuseUnknownOptions, requireOptions } from '../errors.js';
+import {
+  CALLBACK,
+  CLOCK,
+  type Clock,
+  guardCallbacks,
+  type Logger,
+  noopLogger,
+  OBJECT,
+  type OptionNames,
+  required,
+  type Timer,
+} from '@kontiki/std';
+import { checker } from '../errors.js';
 import { BlockPool } from '../frames/output.js';
 import { Admissions } from '../limits/admissions.js';
 import { Budget } from '../limits/guards.js';
@@ -33,11 +44,11 @@ export interface GrpcServerOptions {
 }
 
 const OPTION_NAMES: OptionNames<GrpcServerOptions> = {
-  methods: true,
-  unknownPath: true,
+  methods: required(OBJECT),
+  unknownPath: required(CALLBACK),
   limits: true,
   overloaded: true,
-  clock: true,
+  clock: required(CLOCK),
   logger: true,
   observe: true,
   pauseMs: true,
@@ -72,8 +83,7 @@ export class GrpcServer {
 
   /** @throws GrpcError GRPC_BAD_OPTION */
   constructor(options: GrpcServerOptions) {
-    requireOptions('new GrpcServer', options, { methods: 'object', unknownPath: 'function', clock: 'clock' });
-    refuseUnknownOptions('new GrpcServer', options, OPTION_NAMES);
+    checker.options('new GrpcServer', options, OPTION_NAMES);
     const limits = limitsOf(options.limits);
     const { maxLongRequestBytesOfAll: maxLongBytes = Number.POSITIVE_INFINITY } = limits;
     const deadlines = new Deadlines();

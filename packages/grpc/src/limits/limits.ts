@@ -1,5 +1,5 @@
 import { namesOf, withDefaults } from '@kontiki/std';
-import { GrpcError, refuseUnknownOptions } from '../errors.js';
+import { checker, GrpcError } from '../errors.js';
 import { DEFAULT_WINDOW_BYTES, LARGEST_WINDOW_BYTES } from '../frames/frame.js';
 
 /** All limits of a server and of each connection. `Infinity` disables a timeout or a count. */
@@ -150,7 +150,7 @@ const MAX_FLOOD_PAUSE_MS = 100;
 
 /** @throws GrpcError GRPC_BAD_OPTION */
 export function limitsOf(given: Partial<GrpcLimits> = {}): GrpcLimits {
-  refuseUnknownOptions('limits', given, { ...namesOf(DEFAULT_LIMITS), ...WITHOUT_DEFAULT });
+  checker.options('limits', given, { ...namesOf(DEFAULT_LIMITS), ...WITHOUT_DEFAULT });
   const limits = withDefaults(DEFAULT_LIMITS, given);
   for (const [name, value] of Object.entries(limits)) {
     if (typeof value !== 'boolean' && !(value >= 0)) bad(name, 'is negative or not a number', value);

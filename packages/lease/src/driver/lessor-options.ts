@@ -1,4 +1,4 @@
-import type { Clock, Logger, OptionNames } from '@kontiki/std';
+import { CALLBACK, CLOCK, type Clock, type Logger, OBJECT, type OptionNames, required } from '@kontiki/std';
 import type { LeaseTable } from '../lease-table.js';
 import type { CountdownStep, LeaseCheckpoint, LeaseId } from '../types.js';
 
@@ -43,9 +43,9 @@ export interface LessorOptions {
 }
 
 export const LESSOR_OPTIONS: OptionNames<LessorOptions> = {
-  table: true,
-  clock: true,
-  onExpired: true,
+  table: required(OBJECT),
+  clock: required(CLOCK),
+  onExpired: required(CALLBACK),
   onCheckpoint: true,
   onCountdown: true,
   confirmPrimary: true,

@@ -701,9 +701,9 @@ describe('wrong use', () => {
 
   it.each([
     [undefined, 'new Lessor needs an object with the options table, clock, onExpired'],
-    [{ ...options, table: undefined }, 'the option table must be an object, but is missing'],
-    [{ ...options, clock: undefined }, 'the option clock must be a Clock, such as systemClock'],
-    [{ ...options, onExpired: undefined }, 'the option onExpired must be a function, but is missing'],
+    [{ ...options, table: undefined }, 'table must be an object, not undefined'],
+    [{ ...options, clock: undefined }, 'clock must be a Clock, such as systemClock'],
+    [{ ...options, onExpired: undefined }, 'onExpired must be a function, not undefined'],
   ])('names the missing option: %#', (wrong, message) => {
     expect(() => new Lessor(wrong as unknown as LessorOptions)).toThrow(message);
   });

@@ -3,7 +3,6 @@ import {
   assert,
   type Clock,
   checkOptionNames,
-  checkOptions,
   Deferred,
   type Logger,
   noopLogger,
@@ -74,7 +73,6 @@ export class Lessor implements AsyncClosable {
   readonly #waiters = new Map<LeaseId, Set<Deferred<void>>>();
 
   constructor(options: LessorOptions) {
-    checkOptions('new Lessor', options, { table: 'object', clock: 'clock', onExpired: 'function' });
     checkOptionNames('new Lessor', options, LESSOR_OPTIONS);
     this.#table = options.table;
     this.#clock = options.clock;

@@ -94,8 +94,6 @@ describe('FileBackend', () => {
     await expect(open()).rejects.toThrow(
       'openFileBackend needs an object with the options fileSystem, directory, clock',
     );
-    await expect(open({ fileSystem: nodeFileSystem, directory: '/db' })).rejects.toThrow(
-      'the option clock must be a Clock',
-    );
+    await expect(open({ fileSystem: nodeFileSystem, directory: '/db' })).rejects.toThrow('clock must be a Clock');
   });
 });

@@ -1,5 +1,5 @@
 import {
-  assert,
+  AMOUNT,
   type Clock,
   checkOptionNames,
   type FileSystem,
@@ -54,11 +54,11 @@ const OPTION_NAMES: OptionNames<FileBackendOptions> = {
   commitFileSystem: true,
   directory: true,
   clock: true,
-  commitIntervalMs: true,
-  commitChanges: true,
-  commitBytes: true,
-  cacheBytes: true,
-  segmentBytes: true,
+  commitIntervalMs: AMOUNT,
+  commitChanges: AMOUNT,
+  commitBytes: AMOUNT,
+  cacheBytes: AMOUNT,
+  segmentBytes: AMOUNT,
   canReplay: true,
   logger: true,
   commitSeconds: true,
@@ -71,8 +71,4 @@ const OPTION_NAMES: OptionNames<FileBackendOptions> = {
 /** Refuses unknown options, and limits that are never reached, such as NaN or a text. */
 export function checkBackendOptions(options: Partial<FileBackendOptions>): void {
   checkOptionNames('a file backend', options, OPTION_NAMES);
-  for (const name of ['commitIntervalMs', 'commitChanges', 'commitBytes', 'cacheBytes', 'segmentBytes'] as const) {
-    const value = options[name] ?? 0;
-    assert(typeof value === 'number' && value >= 0, `${name} must be a number of at least 0`);
-  }
 }

@@ -1,8 +1,8 @@
-import { findMisspelt } from '@kontiki/std';
+import { FLAG, findMisspelt } from '@kontiki/std';
 import type { AbstractDatabaseOptions } from 'abstract-level';
 import type { RaftLevelOptions } from '../level/level-member.js';
 import { OPTION_NAMES } from '../node/check-options.js';
-import { checkFlags, invalid, isRaftOption } from '../options.js';
+import { checker, invalid, isRaftOption } from '../options.js';
 
 /** The encodings default to those of the store. */
 export interface ReplicatedLevelOptions<K, V>
@@ -46,7 +46,7 @@ export function splitOptions<K, V>(
       'choose exclusive: true for one active instance, as a program for LevelDB needs, or exclusive: false if yours expects other writers',
     );
   }
-  checkFlags({ exclusive: options.exclusive });
+  checker.value('exclusive', options.exclusive, FLAG);
   const member = Object.fromEntries(given.filter(([name]) => MEMBER_OPTIONS.includes(name)));
   return { member: member as ReplicatedLevelOptions<K, V>, others: Object.fromEntries(others) };
 }

@@ -4,7 +4,7 @@ import { ExtendedLog } from '../log/extended-log.js';
 import { MemoryLog } from '../log/memory-log.js';
 import type { MembershipChange } from '../membership/change.js';
 import type { Message } from '../message.js';
-import { checkNames, resolveOptions } from '../options.js';
+import { checker, resolveOptions } from '../options.js';
 import { RawNode } from '../raw-node.js';
 import type { Ready } from '../ready.js';
 import type { RaftStatus } from '../status.js';
@@ -67,7 +67,7 @@ export class RaftDriver<Outcome> {
   /** Throws RaftError INVALID_OPTIONS, LOG_LOST. */
   static start<Outcome>(options: RaftDriverOptions<Outcome>): RaftDriver<Outcome> {
     checkOptions('RaftDriver.start', options, REQUIRED_OPTIONS);
-    checkNames('RaftDriver.start', options, DRIVER_OPTIONS);
+    checker.options('RaftDriver.start', options, DRIVER_OPTIONS);
     return new RaftDriver(options);
   }
 

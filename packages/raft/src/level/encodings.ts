@@ -1,5 +1,5 @@
 /* Converts between the keys and values of a caller and bytes, with the encodings of `abstract-level`. */
-import { checkNames } from '../options.js';
+import { checker } from '../options.js';
 import type { Requirement } from './write.js';
 
 export interface Encoding<T> {
@@ -67,7 +67,7 @@ export function requirementOf<K, V>(
   values: Encoding<V>,
   fields: Readonly<Record<string, true>> = CONDITION_FIELDS,
 ): Requirement {
-  checkNames('a condition', condition, fields);
+  checker.options('a condition', condition, fields);
   const key = encode(keys, condition.key, 'key');
   if ('value' in condition && !('exists' in condition)) {
     return { key, value: condition.value === undefined ? undefined : encode(values, condition.value, 'value') };

@@ -1,7 +1,8 @@
+import { FLAG } from '@kontiki/std';
 import type { DiskRaftNodeOptions } from '../node/options.js';
 import type { RaftNode } from '../node/raft-node.js';
 import { startRaftNode } from '../node/start-node.js';
-import { checkFlags, invalid } from '../options.js';
+import { checker, invalid } from '../options.js';
 import type { Term } from '../types.js';
 import { CheckedStore } from './checked-store.js';
 import { ExclusiveLock } from './exclusive-lock.js';
@@ -84,7 +85,7 @@ async function start<K, V>(
       'the iterators of the store must read from a snapshot (supports.implicitSnapshots), as from abstract-level 3 on',
     );
   }
-  checkFlags({ localReads });
+  checker.properties('', { localReads }, { localReads: FLAG });
   if (Object(options).stateMachine !== undefined)
     throw invalid('a replicated database has no option stateMachine: its state is store');
   let member: LevelMember | undefined;

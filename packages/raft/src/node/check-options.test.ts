@@ -16,22 +16,22 @@ const valid = {
 
 it.each<readonly [object, unknown]>([
   [{ id: 1 }, 'the id of a member must be a bigint such as 1n, is 1 (number)'],
-  [{ peers: undefined }, "peers must have the address of every member, such as { 1: '10.0.0.1:7101' }"],
-  [{ directory: undefined }, "directory must be a path, is 'undefined'"],
-  [{ directory: '' }, "directory must be a path, is ''"],
-  [{ stateMachine: undefined }, 'stateMachine must have the method apply'],
+  [{ peers: undefined }, expect.stringContaining('peers must be the address of every member')],
+  [{ directory: undefined }, 'startRaftNode: directory must be a path, not undefined'],
+  [{ directory: '' }, 'startRaftNode: directory must be a path, not ""'],
+  [{ stateMachine: {} }, 'stateMachine must have the method apply'],
   [{ stateMachine: { apply: () => 0 } }, 'stateMachine must have the method snapshot'],
   [{ stateMachine: { applyBatch: async () => [] } }, 'stateMachine must have the method open'],
   [
     { stateMachine: { ...valid.stateMachine, apply: async () => 0 } },
     expect.stringMatching(/^stateMachine.apply must be synchronous.*applyBatch/),
   ],
-  [{ timeoutMs: Number.NaN }, 'timeoutMs must be a number of at least 0, is NaN'],
-  [{ snapshotEveryEntries: '100' }, 'snapshotEveryEntries must be a number of at least 0, is 100'],
+  [{ timeoutMs: Number.NaN }, 'startRaftNode: timeoutMs must be a number of at least 0, not NaN'],
+  [{ snapshotEveryEntries: '100' }, 'startRaftNode: snapshotEveryEntries must be a number of at least 0, not "100"'],
   [{ timeoutMS: 1 }, 'startRaftNode has no option "timeoutMS": did you mean "timeoutMs"?'],
   [{ preVote: true }, 'startRaftNode has no option "preVote": use "raft.preVote"'],
   [{ raft: { electionTick: 5 } }, 'raft has no option "electionTick": did you mean "electionTicks"?'],
-  [{ join: 'false' }, 'join must be true or false, is false (string)'],
+  [{ join: 'false' }, 'startRaftNode: join must be true or false, not "false"'],
   [{ tls: true }, 'tls must be { ca, cert, key } in PEM form, or false'],
 ])('a node does not start with %o, and creates no file', async (wrong, message) => {
   const start = startRaftNode({ ...valid, ...wrong } as unknown as typeof valid);

@@ -1,31 +1,45 @@
-import type { OptionNames } from '@kontiki/std';
+import {
+  AMOUNT,
+  ArgumentChecker,
+  CHECKED,
+  FLAG,
+  OBJECT,
+  type OptionNames,
+  type OptionTable,
+  PATH,
+  required,
+} from '@kontiki/std';
 import { DRIVER_OPTIONS } from '../driver/options.js';
-import { checkFlags, checkNames, invalid, isRaftOption } from '../options.js';
+import { checker, invalid, isRaftOption } from '../options.js';
 import type { NodeId } from '../types.js';
-import type { AnyNodeOptions, CallOptions, DiskRaftNodeOptions, NodeDriverOptions } from './options.js';
+import type { AnyNodeOptions, CallOptions, NodeDriverOptions } from './options.js';
 import { isOnDisk } from './replicated-state-machine.js';
 
 export const ASYNC_REMEDY = 'a state machine with asynchronous work has the methods open and applyBatch in its place';
 
-const NUMBERS = [
-  'timeoutMs',
-  'maxCommandBytes',
-  'tickMs',
-  'snapshotEveryEntries',
-  'snapshotEveryBytes',
-  'maxWaitingProposals',
-  'maxWaitingBytes',
-  'maxWaitingReads',
-  'maxUnappliedBytes',
-  'catchUpDiskBytes',
-] as const;
+const NODE_OPTIONS: OptionTable = {
+  id: required({ ...CHECKED, description: 'a bigint such as 1n' }),
+  peers: required({ ...OBJECT, description: "the address of every member, such as { 1: '10.0.0.1:7101' }" }),
+  directory: required(PATH),
+  stateMachine: required({ ...CHECKED, description: 'an object with the methods apply, snapshot and restore' }),
+  join: FLAG,
+  timeoutMs: AMOUNT,
+  maxCommandBytes: AMOUNT,
+  tickMs: AMOUNT,
+  snapshotEveryEntries: AMOUNT,
+  snapshotEveryBytes: AMOUNT,
+  maxWaitingProposals: AMOUNT,
+  maxWaitingBytes: AMOUNT,
+  maxWaitingReads: AMOUNT,
+  maxUnappliedBytes: AMOUNT,
+  catchUpDiskBytes: AMOUNT,
+  ...{ listen: true, cluster: true, tls: true, raft: true, logger: true, ports: true, onState: true },
+  ...{ catchUpEntries: true, catchUpBytes: true, afterSnapshotBytes: true },
+  ...{ readRetryTicks: true, maxWritesInFlight: true },
+};
+export const OPTION_NAMES: readonly string[] = Object.keys(NODE_OPTIONS);
 
-export const OPTION_NAMES: readonly string[] = [
-  ...NUMBERS,
-  ...['id', 'peers', 'join', 'directory', 'stateMachine', 'listen', 'cluster', 'tls', 'raft', 'logger', 'ports'],
-  ...['onState', 'catchUpEntries', 'catchUpBytes', 'afterSnapshotBytes', 'readRetryTicks', 'maxWritesInFlight'],
-];
-const NODE_OPTIONS = Object.fromEntries(OPTION_NAMES.map((name) => [name, true] as const));
+const nodeChecker = new ArgumentChecker(invalid, (name) => (isRaftOption(name) ? `use "raft.${name}"` : undefined));
 
 const CALL_OPTIONS: OptionNames<CallOptions> = { signal: true };
 
@@ -34,15 +48,9 @@ const CALL_OPTIONS: OptionNames<CallOptions> = { signal: true };
  * Throws RaftError INVALID_OPTIONS.
  */
 export function checkNodeOptions<Result>(options: AnyNodeOptions<Result>): void {
-  if (typeof options !== 'object' || options === null) {
-    throw invalid('startRaftNode needs an object with the options id, peers, directory, stateMachine');
-  }
-  const { id, peers, directory, stateMachine } = options;
+  nodeChecker.options('startRaftNode', options, NODE_OPTIONS);
+  const { id, stateMachine } = options;
   checkNodeId(id);
-  if (typeof peers !== 'object' || peers === null) {
-    throw invalid("peers must have the address of every member, such as { 1: '10.0.0.1:7101' }");
-  }
-  checkPath('directory', directory);
   const hasStorage = typeof stateMachine === 'object' && stateMachine !== null && isOnDisk(stateMachine);
   const methods = (stateMachine ?? {}) as unknown as Readonly<Record<string, unknown>>;
   for (const name of [...(hasStorage ? ['open', 'applyBatch'] : ['apply']), 'snapshot', 'restore']) {
@@ -52,19 +60,6 @@ export function checkNodeOptions<Result>(options: AnyNodeOptions<Result>): void 
   if (Object.prototype.toString.call(methods.apply) === '[object AsyncFunction]') {
     throw invalid(`stateMachine.apply must be synchronous, but is an async function: ${ASYNC_REMEDY}`);
   }
-  for (const name of NUMBERS) {
-    const value: unknown = (options as DiskRaftNodeOptions<Result>)[name];
-    if (value !== undefined && !(typeof value === 'number' && value >= 0)) {
-      throw invalid(`${name} must be a number of at least 0, is ${String(value)}`);
-    }
-  }
-  const misplaced = Object.entries(options).find(
-    ([name, value]) => value !== undefined && name !== 'id' && isRaftOption(name),
-  );
-  if (misplaced !== undefined)
-    throw invalid(`startRaftNode has no option "${misplaced[0]}": use "raft.${misplaced[0]}"`);
-  checkNames('startRaftNode', options, NODE_OPTIONS);
-  checkFlags({ join: options.join });
 }
 
 /** Throws RaftError INVALID_OPTIONS. */
@@ -74,14 +69,9 @@ export function checkNodeId(id: NodeId): void {
   if (id <= 0n || id >= 2n ** 64n) throw invalid(`the id of a member must be above 0 and below 2 ** 64, is ${id}`);
 }
 
-/** Throws RaftError INVALID_OPTIONS. */
-export function checkPath(name: string, path: string): void {
-  if (typeof path !== 'string' || path === '') throw invalid(`${name} must be a path, is '${path}'`);
-}
-
 /** @returns the signal in the options of a call. Throws RaftError INVALID_OPTIONS if they have anything else */
 export function signalOf(caller: string, options: CallOptions | undefined): AbortSignal | undefined {
-  checkNames(caller, options, CALL_OPTIONS);
+  checker.options(caller, options, CALL_OPTIONS);
   return options?.signal;
 }
 

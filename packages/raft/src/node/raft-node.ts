@@ -1,9 +1,10 @@
-import { checkBytes, Deferred } from '@kontiki/std';
+import { checkBytes, Deferred, PATH } from '@kontiki/std';
 import { RaftDriver } from '../driver/driver.js';
 import { RaftError, type RaftErrorCode } from '../errors.js';
+import { checker } from '../options.js';
 import type { RaftStatus } from '../status.js';
 import type { LogIndex, NodeId } from '../types.js';
-import { checkPath, driverOptionsOf, signalOf } from './check-options.js';
+import { driverOptionsOf, signalOf } from './check-options.js';
 import { type Attempt, repeatUntilTimeout } from './commands/repeat-until-timeout.js';
 import { type Leadership, type LeadershipEvents, LeadershipTracker } from './leadership/leadership.js';
 import { CHECKS_PER_ELECTION, StuckLeader } from './leadership/stuck-leader.js';
@@ -203,7 +204,7 @@ export class RaftNode<Result> {
   async saveSnapshot(path: string, options?: CallOptions): Promise<{ readonly index: LogIndex }> {
     const signal = signalOf('saveSnapshot', options);
     const { stateMachine, ports } = this.#parts;
-    checkPath('the file of a snapshot', path);
+    checker.value('the file of a snapshot', path, PATH);
     await this.#call((aborted) => this.#becomeCurrent(aborted), 'NO_LEADER', signal);
     const { index, snapshot } = await stateMachine.whenIdle(() => ({
       index: stateMachine.index,

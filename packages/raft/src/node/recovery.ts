@@ -1,9 +1,10 @@
 /* Procedures on the directory of a member that does not run. Each leaves the single member of a new cluster. */
+import { PATH } from '@kontiki/std';
 import { nodeFileSystem, systemClock, systemRandom } from '@kontiki/std/node';
 import { RaftError } from '../errors.js';
-import { invalid } from '../options.js';
+import { checker, invalid } from '../options.js';
 import type { LogIndex, NodeId } from '../types.js';
-import { checkNodeId, checkPath } from './check-options.js';
+import { checkNodeId } from './check-options.js';
 import { withBlocks } from './encoding/blocks.js';
 import type { NodePorts } from './options.js';
 import { FileLog } from './storage/file-log.js';
@@ -87,7 +88,7 @@ export async function recoverRaftNode(options: RecoverOptions): Promise<NewClust
 export async function restoreRaftNode(options: RestoreOptions): Promise<Pick<NewCluster, 'index'>> {
   const { id, directory, snapshot: path, cluster = '', ports = SYSTEM } = checked(options, ['snapshot', 'cluster']);
   const { fileSystem, clock, random } = ports;
-  checkPath('snapshot', path);
+  checker.value('snapshot', path, PATH);
   return readSavedSnapshot(fileSystem, path, async ({ index, clusterId, content }) => {
     const log = await FileLog.open({ fileSystem, clock, directory: `${directory}/log` });
     try {
@@ -126,6 +127,6 @@ function checked<Options extends Pick<RecoverOptions, 'id' | 'directory'>>(
   const unknown = given.find((name) => name !== 'ports' && !names.includes(name));
   if (unknown !== undefined) throw invalid(`there is no option ${unknown}, only ${names.join(', ')}`);
   checkNodeId(options.id);
-  checkPath('directory', options.directory);
+  checker.value('directory', options.directory, PATH);
   return options;
 }

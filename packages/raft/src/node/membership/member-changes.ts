@@ -1,9 +1,9 @@
-import { type Clock, type Logger, messageOf, pause, type Random } from '@kontiki/std';
+import { type Clock, FLAG, type Logger, messageOf, pause, type Random } from '@kontiki/std';
 import type { RaftDriver } from '../../driver/driver.js';
 import { RaftError } from '../../errors.js';
 import type { ChangeStep } from '../../membership/change.js';
 import { riskOfAdding, riskOfPromoting, riskOfRemoving, type VoterHealth } from '../../membership/guards.js';
-import { checkFlags, checkNames } from '../../options.js';
+import { checker } from '../../options.js';
 import type { LogIndex, NodeId } from '../../types.js';
 import { checkNodeId } from '../check-options.js';
 import type { Attempt } from '../commands/repeat-until-timeout.js';
@@ -74,8 +74,7 @@ export class MemberChanges {
   /** @throws RaftError UNSAFE_CHANGE, INVALID_CHANGE, INVALID_OPTIONS, and as `propose` */
   async make(step: ChangeStep, address: string, options: ChangeOptions = {}): Promise<void> {
     const { identity } = this.#context;
-    checkNames('a change of the members', options, { signal: true, force: true });
-    checkFlags({ force: options.force });
+    checker.options('a change of the members', options, { signal: true, force: FLAG });
     checkNodeId(step.node);
     if (address !== '') parseAddress(address);
     const made = await this.#change(step, address, options);

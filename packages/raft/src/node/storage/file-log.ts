@@ -3,7 +3,7 @@ import { nodeFileSystem, systemClock } from '@kontiki/std/node';
 import { Wal, type WalOptions, type WalRecord } from '@kontiki/wal';
 import type { LogWriter, RecoveredLog } from '../../driver/ports.js';
 import { RaftError } from '../../errors.js';
-import { checkNames } from '../../options.js';
+import { checker } from '../../options.js';
 import type { Persist } from '../../ready.js';
 import type { Entry, HardState, LogIndex, Snapshot, SnapshotMeta } from '../../types.js';
 import { ByteReader, ByteWriter } from '../encoding/bytes.js';
@@ -57,7 +57,7 @@ export class FileLog implements LogWriter {
    * @throws DirectoryLockedError if another process uses it; WalError `WAL_CORRUPT`, `WAL_NO_SPACE`
    */
   static async open(options: FileLogOptions): Promise<FileLog> {
-    checkNames('FileLog.open', options, {
+    checker.options('FileLog.open', options, {
       directory: true,
       segmentBytes: true,
       fileSystem: true,

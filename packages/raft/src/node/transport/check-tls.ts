@@ -1,5 +1,5 @@
 import { BlockList, isIP } from 'node:net';
-import { checkNames, invalid } from '../../options.js';
+import { checker, invalid } from '../../options.js';
 import { parseAddress, type TransportTls } from './sockets.js';
 
 const LOOPBACK = new BlockList();
@@ -24,7 +24,7 @@ export function checkTls(tls: TransportTls | false | undefined, addresses: reado
   const isPem = (part: unknown): boolean => (typeof part === 'string' || part instanceof Uint8Array) && part.length > 0;
   if (![tls?.ca, tls?.cert, tls?.key].every(isPem))
     throw invalid('tls must be { ca, cert, key } in PEM form, or false');
-  checkNames('tls', tls, { ca: true, cert: true, key: true });
+  checker.options('tls', tls, { ca: true, cert: true, key: true });
 }
 
 function isLoopback(host: string): boolean {

@@ -6,7 +6,7 @@ import { enableKeepAlive, systemClock, systemRandom } from '@kontiki/std/node';
 import type { Transport } from '../../driver/ports.js';
 import { RaftError } from '../../errors.js';
 import type { Message, SnapshotMessage } from '../../message.js';
-import { checkNames } from '../../options.js';
+import { checker } from '../../options.js';
 import type { NodeId, Snapshot, SnapshotMeta } from '../../types.js';
 import { ByteWriter, invalid } from '../encoding/bytes.js';
 import { decodeMessage, writeMessage } from '../encoding/encode-message.js';
@@ -115,7 +115,7 @@ export class TcpTransport implements Transport {
   /** Resolves when peers can connect. @throws RaftError INVALID_OPTIONS; the error of the socket, such as EADDRINUSE */
   static async listen(options: TcpTransportOptions): Promise<TcpTransport> {
     const { host, port } = parseAddress(options.listen);
-    checkNames('TcpTransport.listen', options, OPTION_NAMES);
+    checker.options('TcpTransport.listen', options, OPTION_NAMES);
     checkTls(options.tls, [options.listen]);
     const tls = options.tls || undefined;
     const server =
