@@ -1,6 +1,10 @@
+import type { Socket } from 'node:net';
+import { PassThrough } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
+import { setImmediate as nextIteration } from 'node:timers/promises';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { protocolOf } from './detect-protocol.js';
+import { detectProtocol, protocolOf } from './detect-protocol.js';
 
 const PREFACE = 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n';
 
@@ -44,4 +48,27 @@ describe('the protocol of the first bytes', () => {
   ])('%j is %s', (text, protocol) => {
     expect(protocolOf(Buffer.from(text, 'latin1'))).toBe(protocol);
   });
+});
+
+it('the protocol of a connection is detected however its bytes are split, and whenever they arrive', async () => {
+  const starts = [`${PREFACE}settings`, `\x16\x03\x01\x00\x20${'h'.repeat(32)}`, 'POST / HTTP/1.1\r\n'];
+  const cuts = fc.uniqueArray(fc.integer({ min: 1, max: 16 }), { maxLength: 5 });
+  await fc.assert(
+    fc.asyncProperty(fc.constantFrom(...starts), cuts, fc.nat(6), async (text, places, early) => {
+      const bytes = Buffer.from(text, 'latin1');
+      const ends = places.toSorted((a, b) => a - b);
+      const parts = [0, ...ends].map((start, i) => bytes.subarray(start, ends[i]));
+      const socket = new PassThrough();
+      for (const part of parts.slice(0, early)) socket.write(part);
+      await nextIteration();
+      const found: [string, number][] = [];
+      detectProtocol(socket as unknown as Socket, (protocol, head) => found.push([protocol, head.length]));
+      await nextIteration();
+      for (const part of parts.slice(early)) socket.write(part);
+      await nextIteration();
+      // All that has arrived is passed on: the first HTTP/2 setting follows the preface.
+      expect(found).toEqual([[protocolOf(bytes), early >= parts.length ? bytes.length : expect.any(Number)]]);
+      expect(await buffer(socket.end())).toEqual(bytes);
+    }),
+  );
 });

@@ -15,9 +15,10 @@ const MAX_RECORD_BYTES = 2 ** 14;
 export function detectProtocol(socket: Socket, callback: (protocol: Protocol, head: Uint8Array) => void): void {
   let seen: Uint8Array = new Uint8Array(0);
   const onReadable = (): void => {
-    const chunk = socket.read() as Uint8Array | null;
-    if (chunk === null) return;
-    seen = seen.length === 0 ? chunk : Buffer.concat([seen, chunk]);
+    const chunks = seen.length === 0 ? [] : [seen];
+    // `read` returns one chunk at a time, and `readable` is not repeated for the others.
+    for (let chunk = socket.read(); chunk !== null; chunk = socket.read()) chunks.push(chunk);
+    seen = chunks.length === 1 ? chunks[0]! : Buffer.concat(chunks);
     const protocol = protocolOf(seen);
     if (protocol === undefined) return;
     socket.off('readable', onReadable);
