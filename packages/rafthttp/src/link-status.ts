@@ -30,9 +30,11 @@ export class LinkStatus {
   }
 
   up(direction: Direction): void {
+    const { clock, logger, peer, active } = this.#options;
+    // etcd's text. Bitnami's entry script waits for it.
+    logger.info('established TCP streaming connection with remote peer', { 'remote-peer-id': peer, direction });
     this.#up.add(direction);
     if (this.#up.size < 2 || this.#sinceMs !== undefined) return;
-    const { clock, logger, peer, active } = this.#options;
     this.#sinceMs = clock.monotonic();
     active.set(1);
     logger.info('peer became active', { 'peer-id': peer });

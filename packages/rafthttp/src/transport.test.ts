@@ -1,5 +1,6 @@
 import type { Message } from '@kontiki/raft';
 import { transportSuite } from '@kontiki/raft/testing';
+import { noopLogger } from '@kontiki/std';
 import { until } from '@kontiki-tools/harness';
 import { afterEach, describe, expect, it } from 'vitest';
 import { requestHeaders } from './headers.js';
@@ -124,4 +125,10 @@ describe('terms of reads, and offers', () => {
     }
     expect(describeAll(received)).toEqual(['readIndex 0']);
   });
+});
+
+it("a member logs etcd's line about a connected peer, for which Bitnami's entry script waits", async () => {
+  const messages: string[] = [];
+  await cluster(2, { logger: { ...noopLogger, info: (message) => void messages.push(message) } });
+  expect(messages).toContain('established TCP streaming connection with remote peer');
 });

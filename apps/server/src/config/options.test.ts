@@ -117,10 +117,15 @@ describe('defaults', () => {
         ['SetMemberLocalAddr', false],
         ['FastLeaseKeepAlive', true],
         ['PriorityRequest', false],
+        ['NonBlockingDefrag', true],
         ['FollowerCommit', false],
       ]),
     });
     expect(warnings([])).toEqual([]);
+  });
+
+  it("accept OpenShift's feature gates", () => {
+    expect(warnings(['--feature-gates=StopGRPCServiceOnDefrag=true,NonBlockingDefrag=true'])).toEqual([]);
   });
 
   it('derive the data directory from the name', () => {

@@ -136,7 +136,7 @@ describe.skipIf(missing)('HTTP on the client port', () => {
       // What only one of them takes through the log, or has no name for.
       '^etcd_server_(apply|request)_.*"(AuthStatus|unknown)"',
       // What these switch is always so here, or is not there.
-      '^etcd_server_feature_enabled\\{name="(AllAlpha|AllBeta|FastLeaseKeepAlive|FollowerCommit|PriorityRequest)"',
+      '^etcd_server_feature_enabled\\{name="(AllAlpha|AllBeta|FastLeaseKeepAlive|FollowerCommit|NonBlockingDefrag|PriorityRequest)"',
       // A method of a newer version of the health protocol.
       'grpc_method="List",grpc_service="grpc.health.v1.Health"',
     ].join('|'),

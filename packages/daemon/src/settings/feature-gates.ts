@@ -10,6 +10,7 @@ export type FeatureGate =
   | 'SetMemberLocalAddr'
   | 'FastLeaseKeepAlive'
   | 'PriorityRequest'
+  | 'NonBlockingDefrag'
   | 'FollowerCommit';
 
 /** Sets all gates of a stage. */
@@ -99,6 +100,15 @@ export const FEATURE_GATES: ReadonlyMap<FeatureGate, FeatureGateSpec> = new Map<
       stage: 'ALPHA',
       defaultValue: false,
       meaning: 'under overload, keep accepting lease revocations for longer than other requests',
+    },
+  ],
+  [
+    'NonBlockingDefrag',
+    {
+      stage: 'BETA',
+      defaultValue: true,
+      meaning: 'serve requests while the database is defragmented, as etcd 3.8 does',
+      withoutEffect: 'a defragmentation never blocks requests',
     },
   ],
   [
