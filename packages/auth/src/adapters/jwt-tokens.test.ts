@@ -127,3 +127,17 @@ it('unsuitable keys are rejected by the constructor', () => {
   const options = { clock, algorithm: 'RS256', publicKey: publicPem(rsa), privateKey: privatePem(other) } as const;
   expect(() => new JwtTokens(options)).toThrow('does not match the private key');
 });
+
+it('keys are tried when they are loaded, so that no login is the first to fail', async () => {
+  const short = generateKeyPairSync('rsa', { modulusLength: 1024 });
+  const load = async (algorithm: JwtAlgorithm, keys: object) => new JwtTokens({ clock, algorithm, ...keys }).loaded();
+  for (const keysOf of [
+    (pair: KeyPair) => ({ privateKey: privatePem(pair) }),
+    (pair: KeyPair) => ({ publicKey: publicPem(pair) }),
+  ]) {
+    await expect(load('RS256', keysOf(short))).rejects.toThrow('2048 bits');
+    await expect(load('ES256', keysOf(curve('P-384')))).rejects.toThrow('ES256 cannot use this key');
+    for (const [algorithm, pair] of pairs) await load(algorithm, keysOf(pair));
+  }
+  await load('HS512', { privateKey: 's' });
+});

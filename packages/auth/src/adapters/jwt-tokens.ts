@@ -1,5 +1,5 @@
 import { createHash, createPrivateKey, createPublicKey, createSecretKey, type KeyObject } from 'node:crypto';
-import { type Clock, checkOptionNames, type OptionNames } from '@kontiki/std';
+import { type Clock, checkOptionNames, messageOf, type OptionNames } from '@kontiki/std';
 import { AuthError, withReason } from '../errors.js';
 import type { Tokens } from '../tokens.js';
 import type { Identity } from '../types.js';
@@ -86,9 +86,22 @@ export class JwtTokens implements Tokens {
     }
   }
 
-  /** Resolves when all modules are loaded. Installed files are not read afterwards. */
+  /**
+   * Resolves when all modules are loaded and the keys were tried. Installed files are not read afterwards.
+   * @throws TypeError if the algorithm cannot use the keys, for example an RSA key of less than 2048 bits
+   */
   async loaded(): Promise<void> {
-    await this.#jose;
+    const { compactVerify, errors } = await this.#jose;
+    const header = Buffer.from(JSON.stringify({ alg: this.#algorithm })).toString('base64url');
+    try {
+      if (this.#signing !== undefined) await this.issue({ user: 'trial', revision: 1 });
+      // A key that can be used gets as far as rejecting the signature.
+      await compactVerify(`${header}..AA`, this.#verifying);
+    } catch (cause) {
+      if (cause instanceof errors.JWSSignatureVerificationFailed) return;
+      const remedy = 'make a new key, or choose the algorithm that it was made for';
+      throw new TypeError(`${this.#algorithm} cannot use this key (${messageOf(cause)}): ${remedy}`, { cause });
+    }
   }
 
   /** @throws AuthError NOT_ENABLED if there is only a public key */

@@ -47,6 +47,7 @@ export async function createTlsHandshaker(options: CreateHandshakerOptions): Pro
       certificate: side.certificate === 'self-signed' ? await makeCertificate(options) : side.certificate,
       readableKeys: tls.readableKeys,
       keepsAuthorities: tls.keepsAuthorities,
+      isPlaintext: !urls.some(isSecure),
       versions: tls.versions,
     },
     { clock, logger },

@@ -1,7 +1,15 @@
 import { type Clock, type Logger, messageOf, type Timer } from '@kontiki/std';
 import { withReason } from '../log/warning-reason.js';
 import type { KeyPair } from './context.js';
-import { type CredentialFiles, type Credentials, PARTS, type Part, readCredentials, versionOf } from './credentials.js';
+import {
+  type CredentialFiles,
+  type Credentials,
+  checkHandshake,
+  PARTS,
+  type Part,
+  readCredentials,
+  versionOf,
+} from './credentials.js';
 import { lifetimesOf } from './lifetimes.js';
 
 export interface CredentialReloaderOptions {
@@ -38,6 +46,8 @@ export class CredentialReloader {
   /** Versions of the files that were last loaded or rejected. */
   readonly #checked: Map<Part, string>;
   readonly #rejected = new Set<Part>();
+  /** The latest files that are each valid, if they fail a handshake together. */
+  #unusable: Credentials | undefined;
   /** Settles when the check in progress is complete or overdue. */
   #running: Promise<void> | undefined;
   /** The check after it, which all who ask in the meantime share. */
@@ -73,7 +83,7 @@ export class CredentialReloader {
 
   /** Whether files were rejected and not mended since, so that a restart would fail. */
   get hasInvalidFiles(): boolean {
-    return this.#rejected.size > 0;
+    return this.#rejected.size > 0 || this.#unusable !== undefined;
   }
 
   onChange(callback: () => void): void {
@@ -113,7 +123,16 @@ export class CredentialReloader {
   async #check(): Promise<void> {
     const changes = (await Promise.all(PARTS.map((part) => this.#changeOf(part)))).filter((each) => each !== undefined);
     if (changes.length === 0) return;
-    this.current = Object.assign({}, this.current, ...changes);
+    const changed: Credentials = Object.assign({}, this.#unusable ?? this.current, ...changes);
+    try {
+      await checkHandshake(this.#files, changed);
+      [this.current, this.#unusable] = [changed, undefined];
+    } catch (error) {
+      this.#unusable = changed;
+      this.#warnOfInvalidFiles(error);
+      if (changed.revoked === this.current.revoked) return;
+      this.current = { ...this.current, revoked: changed.revoked };
+    }
     this.#logger.info('reloaded certificates', { 'valid-until': dateOf(this.current.own?.validUntilMs) });
     try {
       for (const callback of this.#onChange) callback();
@@ -136,14 +155,16 @@ export class CredentialReloader {
       this.#rejected.delete(part);
       if (read.status === 'fulfilled') return read.value;
       this.#rejected.add(part);
-      this.#logger.warn(
-        'certificate files have changed but are invalid; keeping the previous certificates',
-        withReason('invalid-certificate-files', {
-          error: messageOf(read.reason),
-        }),
-      );
+      this.#warnOfInvalidFiles(read.reason);
     }
     return undefined;
+  }
+
+  #warnOfInvalidFiles(error: unknown): void {
+    this.#logger.warn(
+      'certificate files have changed but are invalid; keeping the previous certificates',
+      withReason('invalid-certificate-files', { error: messageOf(error) }),
+    );
   }
 
   #warnOfAuthorityExpiry(nowMs: number): void {

@@ -51,6 +51,28 @@ const SHORT_KEY = [
   'NlhpdnFPg1Fssa8MH7aQrNcCIGV05mFghBsvYEwlVmM0J3OUFvkJFGo+HfLUE4brwHEBAiAtridAiNIGZGD182DpYrNQda0dOCI8',
   'qS1LAMD67EoTzQIgNirpWT1T4EEu377ioTL2XOfrXJEDsx9EUmHFXf8ccGo=',
 ].join('');
+/** A CA with a 1024-bit RSA key, and a certificate of it on the curve P-256. */
+const WEAK_CA = [
+  'MIIB9jCCAV+gAwIBAgIUdcUWNrBBpbQpN5Bv6A+T1s75QkUwDQYJKoZIhvcNAQELBQAwDDEKMAgGA1UEAwwBdzAgFw0yNzAxMDgx',
+  'OTQxMTlaGA8yMTI2MTIxNTE5NDExOVowDDEKMAgGA1UEAwwBdzCBnzANBgkqhkiG9w0BAQEFAAOBjQAwgYkCgYEAxVL5Ztq9cUh1',
+  'hDmdQD7onrS0eyYZQWtt+evqv91eoZ+zfwC8doio93R3gHZuTJIJeGLP25MCTPsURioNe/CUD69lwbjbhPFWUt3/l/dbYff4E0j2',
+  'BCbgo6hNYAOxVhnvERbjEx9SEy2oo45hcq8Q472R51XBynaK1IC2oGnFrXcCAwEAAaNTMFEwHQYDVR0OBBYEFHxiUogy9T5TFlGA',
+  'GgjWcXPNDBbHMB8GA1UdIwQYMBaAFHxiUogy9T5TFlGAGgjWcXPNDBbHMA8GA1UdEwEB/wQFMAMBAf8wDQYJKoZIhvcNAQELBQAD',
+  'gYEAjCx4Shx1u5wGx6PMYsBEbcqT1PA7Rw2byyhnm0WnRFTk+ZJ/+Dqr1GpQ023SH2R2MU29zzFlQCkLUfbHtf1myvxWseVQymRZ',
+  '6EAYZCTWyCdDRLvt/gYCixWF9JpleDcP/S3z6jRKwWpAQI34QLEPEHXY6lzNTvmvU0WT1CyceQA=',
+].join('');
+const WEAK_CA_CERT = [
+  'MIIBVDCBvgIUYC+xhsQh42W4bQZp7/Q7fvi40OYwDQYJKoZIhvcNAQELBQAwDDEKMAgGA1UEAwwBdzAgFw0yNzAxMDgxOTQxMTla',
+  'GA8yMTI2MTIxNTE5NDExOVowDDEKMAgGA1UEAwwBbTBZMBMGByqGSM49AgEGCCqGSM49AwEHA0IABER3pqByO4o4x5e+NG/RAmlN',
+  'iLL5McHSw0/a7ecBGA4RAdR6Zp5kDNaDHHlBRUc6TzG7C16OIaPhugnALFIGBpUwDQYJKoZIhvcNAQELBQADgYEAqjE659fPsETh',
+  'FMGe+ImRURWh89bSCqJ377d6aEM25l3Z04jCBy/s0a52e0FtstmqPDnLsHosaAQ2eNwEfgGcHjiaW1EmP0za/86sfmVj5uz1gnRs',
+  'xI72b8zwtZfWzsurBAXTA8oD7xVXRSPVSpXhd2aQ8HA0p9EQ/cI1DX5Ak3o=',
+].join('');
+const WEAK_CA_KEY = [
+  'MIGHAgEAMBMGByqGSM49AgEGCCqGSM49AwEHBG0wawIBAQQgV0sHCzNCWxqnbsKmS864/KjvWq+vlx5RfmxpckwMutehRANCAARE',
+  'd6agcjuKOMeXvjRv0QJpTYiy+THB0sNP2u3nARgOEQHUemaeZAzWgxx5QUVHOk8xuwtejiGj4boJwCxSBgaV',
+].join('');
+const OF_WEAK_CA = { cert: pem('CERTIFICATE', WEAK_CA_CERT), key: pem('PRIVATE KEY', WEAK_CA_KEY) };
 
 let authority: Authority;
 let directory: string;
@@ -88,6 +110,11 @@ describe('credentials', () => {
     expect(dial).toBe(own);
     expect(ca?.toString().trim()).toBe(authority.certificate);
     expect(revoked.size).toBe(1);
+  });
+
+  it('can trust a CA with a short key that has not issued them', async () => {
+    appendFileSync(at('ca'), `\n${pem('CERTIFICATE', WEAK_CA)}`);
+    await readCredentials(files);
   });
 
   it('can have a separate certificate for dialled connections', async () => {
@@ -160,6 +187,21 @@ describe('credentials', () => {
       'the key is too short',
       () => install({ cert: pem('CERTIFICATE', SHORT_CERT), key: pem('PRIVATE KEY', SHORT_KEY) }),
       /^\S+crt: the key of the certificate is too short: have it made with 2048 bits or more$/,
+    ],
+    [
+      'the key of their CA is too short',
+      () => {
+        install(OF_WEAK_CA);
+        writeFileSync(at('ca'), pem('CERTIFICATE', WEAK_CA));
+      },
+      /^\S+crt with \S+ca: the key of the CA is too short: it needs 2048 bits or more$/,
+    ],
+    [
+      'no cipher suite fits their key',
+      () => {
+        files = { ...files, versions: { min: 'TLSv1.2', max: 'TLSv1.2', ciphers: 'ECDHE-RSA-AES128-GCM-SHA256' } };
+      },
+      /none of --cipher-suites fits/,
     ],
     ['a certificate is truncated', () => cut('crt'), /^\S+crt: is truncated$/],
     [
@@ -287,6 +329,22 @@ describe('the credential reloader', () => {
   const checks = async (count: number): Promise<void> => {
     for (let i = 0; i < count; i++) await check();
   };
+
+  it('keeps the previous certificates while the files together fail every handshake, but not the revocations', async () => {
+    appendFileSync(at('ca'), `\n${pem('CERTIFICATE', WEAK_CA)}`);
+    const reloader = await start();
+    const { own } = reloader.current;
+    install(OF_WEAK_CA);
+    writeFileSync(at('crl'), await authority.revocationList(['0a']));
+    await check();
+    expect(reloader.current).toMatchObject({ own, revoked: new Set(['A']) });
+    expect(reloader.hasInvalidFiles).toBe(true);
+    expect(logged.join()).toContain('the key of the CA is too short');
+    writeFileSync(at('ca'), authority.certificate);
+    await check();
+    expect(reloader.current.own?.cert.toString()).toContain(WEAK_CA_CERT.slice(0, 60));
+    expect(reloader.hasInvalidFiles).toBe(false);
+  });
 
   it('loads new files at the next check, once', async () => {
     const reloader = await start();

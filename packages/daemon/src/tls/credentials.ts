@@ -7,6 +7,7 @@ import type { KeyPairFiles, TlsSide, TlsVersions } from './options.js';
 import { describeContent, parseCertificates } from './pem.js';
 import { inFile, type PemFile, privateKeyOf, readBytes, readPemFile } from './pem-file.js';
 import { revokedSerials } from './revocations.js';
+import { tryHandshake } from './trial-handshake.js';
 
 /** The validated contents of the files of a {@link TlsSide}. */
 export interface Credentials {
@@ -26,6 +27,8 @@ export interface CredentialFiles extends Pick<TlsSide, 'dialCertificate' | 'trus
   readonly readableKeys: boolean | undefined;
   /** See `TlsOptions`. */
   readonly keepsAuthorities?: boolean | undefined;
+  /** Whether no listener uses TLS, so that `certificate` may never be part of a handshake. */
+  readonly isPlaintext?: boolean;
   /** The certificates must be usable with these. */
   readonly versions: TlsVersions;
 }
@@ -50,7 +53,22 @@ export const PARTS: readonly Part[] = [
 
 /** @throws Error that names the file, the problem, and the remedy if it is not obvious */
 export async function readCredentials(files: CredentialFiles): Promise<Credentials> {
-  return { ...(await readPairs(files)), ...(await readAuthorities(files)), ...(await readRevocations(files)) };
+  const all = { ...(await readPairs(files)), ...(await readAuthorities(files)), ...(await readRevocations(files)) };
+  await checkHandshake(files, all);
+  return all;
+}
+
+/**
+ * Files that are each valid can still fail every handshake together.
+ * @throws Error that names the files, the problem and the remedy
+ */
+export async function checkHandshake(files: CredentialFiles, { own, dial, ca }: Credentials): Promise<void> {
+  const { certificate, dialCertificate, trustedCaFile, versions, isPlaintext } = files;
+  if (own === undefined || isPlaintext) return;
+  await tryHandshake(contextOptions(own, ca, versions), contextOptions(dial, ca, versions)).catch((error: unknown) => {
+    const paths = new Set([certificate?.certFile, dialCertificate?.certFile, trustedCaFile].filter(Boolean));
+    throw unusable([...paths].join(' with '), error);
+  });
 }
 
 /** A string that changes whenever one of the files does, also its owner or mode, or if a symbolic link is replaced. */
@@ -157,6 +175,7 @@ const REMEDIES: Readonly<Record<string, string>> = {
   ERR_SSL_CA_KEY_TOO_SMALL: 'the key of the CA is too short: it needs 2048 bits or more',
   ERR_SSL_CA_MD_TOO_WEAK: 'a certificate is signed with an insecure hash: have it issued with SHA-256',
   ERR_SSL_NO_CIPHER_MATCH: 'none of --cipher-suites is supported here',
+  ERR_SSL_NO_SHARED_CIPHER: 'none of --cipher-suites fits the key of the certificate: add one that does',
 };
 
 function checkUsable(path: string, options: () => ReturnType<typeof contextOptions>): void {
@@ -164,7 +183,11 @@ function checkUsable(path: string, options: () => ReturnType<typeof contextOptio
     // Without a list of CAs, Node would parse all publicly trusted ones.
     createSecureContext({ ca: [], ...options() });
   } catch (error) {
-    const { code = '', message } = error as NodeJS.ErrnoException;
-    throw new Error(`${path}: ${REMEDIES[code] ?? `cannot be used for TLS (${message})`}`, { cause: error });
+    throw unusable(path, error);
   }
+}
+
+function unusable(path: string, error: unknown): Error {
+  const { code = '', message } = error as NodeJS.ErrnoException;
+  return new Error(`${path}: ${REMEDIES[code] ?? `cannot be used for TLS (${message})`}`, { cause: error });
 }
