@@ -18,7 +18,7 @@ import { assert } from '@kontiki/std';
 import { authToken, authTokenWarnings } from './auth-token.js';
 import { discoveryOptions } from './discovery.js';
 import type { ServerOptions } from './options.js';
-import { certificateFlagWarnings, tlsSides, tlsWarnings } from './tls.js';
+import { certificateFlagWarnings, plaintextProblem, tlsSides, tlsWarnings } from './tls.js';
 
 const DEFAULT_QUOTA_BYTES = 2 * 1024 ** 3;
 const RECOMMENDED_MAX_QUOTA_BYTES = 8 * 1024 ** 3;
@@ -39,6 +39,7 @@ export function buildOptions(flags: FlagValues, given: ReadonlySet<FlagName>): S
   const hostWhitelist = unlessAll(flags['host-whitelist']);
   const featureGates = unwrapParsed(resolveFeatureGates(flags['feature-gates']));
   const on = (gate: FeatureGate): boolean => featureGates.get(gate) === true;
+  const newMemberProblem = plaintextProblem(flags, given);
   return {
     member: {
       name: flags.name,
@@ -115,6 +116,7 @@ export function buildOptions(flags: FlagValues, given: ReadonlySet<FlagName>): S
       ...(given.has('force-new-cluster-bump-amount') && { forceBumpAmount: flags['force-new-cluster-bump-amount'] }),
       ...(!['not-yet', 'write-only'].includes(flags['v2-deprecation']) && { discardsV2Data: true }),
       downgradeCheckIntervalMs: flags['downgrade-check-time'],
+      ...(newMemberProblem !== undefined && { newMemberProblem }),
     },
     logging: {
       level: flags['log-level'],

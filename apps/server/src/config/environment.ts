@@ -6,7 +6,7 @@ export type Environment = Readonly<Record<string, string | undefined>>;
 export type FromEnvironment =
   { readonly settings: Settings; readonly warnings: readonly Warning[] } | { readonly problem: string };
 
-const PREFIXES = ['ETCD', 'KONTIKI'] as const;
+export const PREFIXES = ['ETCD', 'KONTIKI'] as const;
 
 const COMMAND_LINE_ONLY = new Set(['version', 'help']);
 

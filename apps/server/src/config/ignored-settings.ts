@@ -1,10 +1,12 @@
 /*
- * A configuration file replaces all flags and variables, as in etcd. This finds those that are unsafe to ignore.
+ * As in etcd, a configuration file replaces all flags and variables, and a misspelt variable has no effect. This finds
+ * the settings that are unsafe to ignore.
  */
 import { parseInitialCluster } from '@kontiki/cluster';
 import { type EndpointUrl, isSecure } from '@kontiki/daemon/flags';
 import { envName, FLAGS, type FlagName, type Settings } from '@kontiki/daemon/settings';
-import type { Environment } from './environment.js';
+import { type Environment, PREFIXES } from './environment.js';
+import { misspeltVariables } from './misspelt-variables.js';
 import type { BootstrapConflict, ServerOptions } from './options.js';
 
 /** A configuration file, and the sources that it replaces. */
@@ -27,6 +29,8 @@ interface IgnoredSetting {
   /** The name of the flag or variable. */
   readonly source: string;
   readonly value: unknown;
+  /** The right name, if it is a misspelt variable. */
+  readonly meant?: string;
 }
 
 /**
@@ -57,33 +61,109 @@ export function ignoredProtectionProblem(sources: ReplacedSources, options: Serv
   return undefined;
 }
 
-function protectionsOf({ auth, listening, tls: { client, versions } }: ServerOptions): readonly Protection[] {
-  const hasTls = [...listening.clientUrls, ...listening.clientHttpUrls].some(isSecure);
-  const inBlock = (keys: string): string =>
-    `${hasTls ? '' : 'https URLs as "listen-client-urls", and '}${keys} below "client-transport-security"`;
+/**
+ * Why no new member is created: an ignored setting would have put its data elsewhere, or protected it. A member that has
+ * data starts nevertheless.
+ *
+ * @param sources  without a path if no configuration file is in use
+ * @param given    the settings that are in effect
+ */
+export function ignoredSettingProblem(
+  sources: Omit<ReplacedSources, 'path'> & { readonly path?: string },
+  given: Settings,
+  options: ServerOptions,
+): string | undefined {
+  const { path, env } = sources;
+  const { member, clustering } = options;
+  // The shipped systemd unit sets this default, and makes it the working directory.
+  const isChosen = (value: unknown): boolean => Boolean(value) && value !== env['STATE_DIRECTORY'];
+  const directories = { 'data-dir': member.dataDirectory, 'wal-dir': member.walDirectory };
+  const places = (['data-dir', 'wal-dir'] as const).map((name) => ({
+    flags: [name],
+    isOn: (path === undefined ? isChosen : Boolean)(given.get(name)?.value),
+    remedy: `"${name}"`,
+    matters: ({ value }: IgnoredSetting) => isChosen(value) && value !== directories[name],
+  }));
+  const rules: readonly (Protection & { matters?(setting: IgnoredSetting): boolean })[] = [
+    ...places,
+    { flags: ['config-file'], isOn: path !== undefined, remedy: '' },
+    {
+      flags: ['initial-cluster-state'],
+      // With a file, findBootstrapConflicts has the advice.
+      isOn: path !== undefined || clustering.initialClusterState === 'existing',
+      remedy: '',
+      matters: ({ value }) => value === 'existing',
+    },
+    ...protectionsOf(options),
+    ...tlsProtectionsOf('peer', options),
+  ];
+  for (const { flags, isOn, remedy, matters = asksForProtection } of rules) {
+    if (isOn) continue;
+    const hidden = path === undefined ? [] : flags.flatMap((name) => findIgnored({ ...sources, path }, name));
+    // Clients of etcd use variables such as ETCD_CERTFILE, and a member with https does not start without its files.
+    const misspelt = flags.flatMap((name) => (/(cert|key)-file$/.test(name) ? [] : findMisspelt(env, name)));
+    const ignored = [...hidden, ...misspelt].find(matters);
+    if (ignored === undefined) continue;
+    const { source, meant } = ignored;
+    return path === undefined
+      ? `${source} is set, but has no effect because no flag has that variable. Rename it to ${meant}, or remove it`
+      : `${describe(ignored, { path })}. Set ${remedy} in that file, or remove ${source}`;
+  }
+  return undefined;
+}
+
+/** Those of clients. */
+function protectionsOf(options: ServerOptions): readonly Protection[] {
+  const { auth, tls } = options;
   return [
     {
       flags: ['initial-root-password-file'],
       isOn: auth.initialRootPasswordFile !== undefined,
       remedy: '"initial-root-password-file"',
     },
+    ...tlsProtectionsOf('client', options),
     {
-      flags: ['listen-client-urls', 'listen-client-http-urls', 'cert-file', 'key-file', 'auto-tls'],
-      isOn: hasTls,
-      remedy: inBlock('"cert-file" and "key-file", or "auto-tls",'),
+      flags: ['tls-min-version'],
+      isOn: !usesTls('client', options) || tls.versions.min === 'TLSv1.3',
+      remedy: '"tls-min-version"',
     },
+  ];
+}
+
+const TLS_FLAGS = {
+  client: {
+    tls: ['listen-client-urls', 'listen-client-http-urls', 'cert-file', 'key-file', 'auto-tls'],
+    ca: ['client-cert-auth', 'trusted-ca-file'],
+    crl: ['client-crl-file'],
+    names: ['client-cert-allowed-cn', 'client-cert-allowed-hostname'],
+  },
+  peer: {
+    tls: ['listen-peer-urls', 'peer-cert-file', 'peer-key-file', 'peer-auto-tls'],
+    ca: ['peer-client-cert-auth', 'peer-trusted-ca-file'],
+    crl: ['peer-crl-file'],
+    names: ['peer-cert-allowed-cn', 'peer-cert-allowed-hostname'],
+  },
+} as const;
+
+function usesTls(side: 'client' | 'peer', { listening }: ServerOptions): boolean {
+  return (side === 'peer' ? listening.peerUrls : [...listening.clientUrls, ...listening.clientHttpUrls]).some(isSecure);
+}
+
+function tlsProtectionsOf(side: 'client' | 'peer', options: ServerOptions): readonly Protection[] {
+  const [flags, hasTls] = [TLS_FLAGS[side], usesTls(side, options)];
+  const { trustedCaFile, crlFile, allowedNames } = options.tls[side];
+  const inBlock = (keys: string): string =>
+    `${hasTls ? '' : `https URLs as "listen-${side}-urls", and `}${keys} below "${side}-transport-security"`;
+  const logins = side === 'client' ? ' and, for logins by certificate, "client-cert-auth"' : '';
+  return [
+    { flags: flags.tls, isOn: hasTls, remedy: inBlock('"cert-file" and "key-file", or "auto-tls",') },
+    { flags: flags.ca, isOn: hasTls && trustedCaFile !== undefined, remedy: inBlock(`"trusted-ca-file"${logins}`) },
+    { flags: flags.crl, isOn: hasTls && crlFile !== undefined, remedy: inBlock('"crl-file"') },
     {
-      flags: ['client-cert-auth', 'trusted-ca-file'],
-      isOn: hasTls && client.trustedCaFile !== undefined,
-      remedy: inBlock('"trusted-ca-file" and, for logins by certificate, "client-cert-auth"'),
-    },
-    { flags: ['client-crl-file'], isOn: hasTls && client.crlFile !== undefined, remedy: inBlock('"crl-file"') },
-    {
-      flags: ['client-cert-allowed-cn', 'client-cert-allowed-hostname'],
-      isOn: hasTls && client.allowedNames !== undefined,
+      flags: flags.names,
+      isOn: hasTls && allowedNames !== undefined,
       remedy: inBlock('"allowed-cn" or "allowed-hostname"'),
     },
-    { flags: ['tls-min-version'], isOn: !hasTls || versions.min === 'TLSv1.3', remedy: '"tls-min-version"' },
   ];
 }
 
@@ -138,14 +218,25 @@ export function configFileHint(message: string, path: string | undefined): strin
 
 /** Invalid and empty values are left out. */
 function findIgnored({ typed, env }: ReplacedSources, name: FlagName): IgnoredSetting[] {
-  const found: IgnoredSetting[] = [{ name, source: `--${name}`, value: typed.get(name)?.value }];
-  for (const source of [envName('ETCD', name), envName('KONTIKI', name)]) {
-    // `docker --env-file` keeps the quotes that `member add` prints.
-    const text = (env[source] ?? '').trim().replace(/^(["'])(.*)\1$/s, '$2');
-    const parsed = FLAGS[name].type.parse(text);
-    if (text !== '' && 'value' in parsed) found.push({ name, source, value: parsed.value });
-  }
-  return found.filter(({ value }) => String(value ?? '') !== '');
+  const variables = PREFIXES.flatMap((prefix) => readVariable(env, envName(prefix, name), name));
+  return [{ name, source: `--${name}`, value: typed.get(name)?.value }, ...variables].filter(hasValue);
+}
+
+function findMisspelt(env: Environment, name: FlagName): IgnoredSetting[] {
+  return misspeltVariables(env, name)
+    .flatMap(({ typed, meant }) => readVariable(env, typed, name).map((setting) => ({ ...setting, meant })))
+    .filter(hasValue);
+}
+
+function readVariable(env: Environment, source: string, name: FlagName): IgnoredSetting[] {
+  // `docker --env-file` keeps the quotes that `member add` prints.
+  const text = (env[source] ?? '').trim().replace(/^(["'])(.*)\1$/s, '$2');
+  const parsed = FLAGS[name].type.parse(text);
+  return text !== '' && 'value' in parsed ? [{ name, source, value: parsed.value }] : [];
+}
+
+function hasValue({ value }: IgnoredSetting): boolean {
+  return String(value ?? '') !== '';
 }
 
 function hasSeveralMembers(initialCluster: string): boolean {
@@ -153,6 +244,6 @@ function hasSeveralMembers(initialCluster: string): boolean {
   return 'value' in parsed && parsed.value.size > 1;
 }
 
-function describe({ source }: IgnoredSetting, { path }: ReplacedSources): string {
+function describe({ source }: IgnoredSetting, { path }: Pick<ReplacedSources, 'path'>): string {
   return `${source} is set, but has no effect because the configuration file ${path} replaces all flags and variables`;
 }

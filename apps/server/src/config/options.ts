@@ -151,6 +151,8 @@ export interface ClusteringOptions {
   readonly forceBumpAmount?: number;
   /** Reasons why a member without data must not bootstrap a cluster. It may still join one. */
   readonly bootstrapConflicts?: readonly BootstrapConflict[];
+  /** Why no new member is created with these settings, and the remedy. A member that has data starts. */
+  readonly newMemberProblem?: string;
   /** Whether data of etcd's v2 API is discarded. By default it stops the member. */
   readonly discardsV2Data?: boolean;
   /** Interval in which the leader checks whether a downgrade is complete; 0 disables it. */

@@ -13,7 +13,12 @@ import { buildOptions, configWarnings } from './build.js';
 import { readCommandLine } from './command-line.js';
 import { type Environment, readEnvironment } from './environment.js';
 import { helpText, type Runtime, versionText } from './help.js';
-import { findBootstrapConflicts, ignoredProtectionProblem, ignoredRecoveryProblem } from './ignored-settings.js';
+import {
+  findBootstrapConflicts,
+  ignoredProtectionProblem,
+  ignoredRecoveryProblem,
+  ignoredSettingProblem,
+} from './ignored-settings.js';
 import type { ServerOptions } from './options.js';
 import { validate } from './validate.js';
 
@@ -58,7 +63,11 @@ export function parseCommandLine(
   const environment = readEnvironment(env, new Set(line.settings.keys()));
   if ('problem' in environment) return fail(environment.problem);
   warnings.push(...environment.warnings);
-  return run(new Map([...environment.settings, ...line.settings]), warnings, 'flags');
+  const settings = new Map([...environment.settings, ...line.settings]);
+  const outcome = run(settings, warnings, 'flags');
+  if (outcome.kind !== 'run') return outcome;
+  const newMemberProblem = ignoredSettingProblem({ typed: line.settings, env }, settings, outcome.options);
+  return withClustering(outcome, { ...(newMemberProblem !== undefined && { newMemberProblem }) });
 }
 
 /** The path of the configuration file that {@link parseCommandLine} reads; undefined if there is none. */
@@ -117,8 +126,19 @@ function fromFile(
   const problem = ignoredRecoveryProblem(sources, options) ?? ignoredProtectionProblem(sources, options);
   if (problem !== undefined) return fail(problem);
   const bootstrapConflicts = findBootstrapConflicts(sources, options);
-  const clustering = { ...options.clustering, ...(bootstrapConflicts.length > 0 && { bootstrapConflicts }) };
-  return { ...outcome, options: { ...options, clustering } };
+  const newMemberProblem = ignoredSettingProblem(sources, file.settings, options);
+  return withClustering(outcome, {
+    ...(bootstrapConflicts.length > 0 && { bootstrapConflicts }),
+    ...(newMemberProblem !== undefined && { newMemberProblem }),
+  });
+}
+
+function withClustering(
+  outcome: Extract<CommandLineOutcome, { kind: 'run' }>,
+  more: Partial<ServerOptions['clustering']>,
+): CommandLineOutcome {
+  const { options } = outcome;
+  return { ...outcome, options: { ...options, clustering: { ...options.clustering, ...more } } };
 }
 
 function run(settings: Settings, warnings: Warning[], source: 'flags' | 'file'): CommandLineOutcome {

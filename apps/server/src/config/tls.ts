@@ -76,6 +76,25 @@ export function certificateFlagWarnings(values: FlagValues): readonly Warning[] 
   return [...plaintextWarnings(values), ...messages.map((message) => ({ message, fields: {} }))];
 }
 
+/** Why no new member is created: it is to check certificates, but has no address at which anybody would present one. */
+export function plaintextProblem(values: FlagValues, given: ReadonlySet<string>): string | undefined {
+  // Members that move to TLS have a CA before they have https. By default, only this machine reaches the peer address.
+  const foundsPlainCluster =
+    given.has('listen-peer-urls') &&
+    values['initial-cluster-state'] === 'new' &&
+    !/=\s*(https|unixs):/.test(values['initial-cluster']);
+  const side = [clientFlags(values), ...(foundsPlainCluster ? [peerFlags(values)] : [])].find(
+    (each) => (each.ca !== '' || asksForCertificates(each)) && !each.listens.some(isSecure),
+  );
+  if (side === undefined) return undefined;
+  const { name } = side;
+  return (
+    `certificates of ${name}s are to be checked, but no ${name} URL uses TLS, so all would be admitted: use https in ` +
+    `--listen-${name}-urls, or remove --${name === 'peer' ? 'peer-' : ''}trusted-ca-file and the other flags that ` +
+    'demand, restrict or revoke these certificates'
+  );
+}
+
 /** Warns if client certificates are required but no address uses TLS, so that none is ever checked. */
 function plaintextWarnings(values: FlagValues): readonly Warning[] {
   return [clientFlags(values), peerFlags(values)]

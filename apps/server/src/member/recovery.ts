@@ -147,6 +147,9 @@ async function openLog(
     maxEntryBytes: world.shares.replay,
     founding: async () => {
       await checkNoOrphan(world, dataDir);
+      // A rebuild replaces a member that has run with these settings.
+      const problem = rejoin === undefined ? options.clustering.newMemberProblem : undefined;
+      if (problem !== undefined) throw new ClusterBootstrapError(`refusing to create a new member: ${problem}`);
       const initial = await findInitialMembers(options, world, dataDir, rejoin);
       if (initial.members.length > 0) {
         await checkNoLeftover(world.fileSystem, dataDir);
