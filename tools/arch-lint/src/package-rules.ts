@@ -118,7 +118,7 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       ['consensus/'],
       ['membership/', 'maintenance/'],
       ['member-parts.ts', 'reads/'],
-      ['admission/'],
+      ['admission/', 'availability/'],
       ['rpc/', 'autopilot/'],
       ['gateway/', 'http/'],
       ['peers/'],

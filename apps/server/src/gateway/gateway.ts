@@ -13,6 +13,9 @@ import { errors, rpc } from '@kontiki/proto';
 import { messagesOf, methodsByHttpPath } from '@kontiki/proto/internal';
 import { toJson } from '@kontiki/proto/json';
 import { type Clock, Deferred } from '@kontiki/std';
+import type { Availability } from '../availability/availability.js';
+import type { Origin } from '../availability/decide.js';
+import { rowOf } from '../availability/method-table.js';
 import { LargeResponse } from '../reads/large-response.js';
 import {
   type CallMetadata,
@@ -25,7 +28,6 @@ import { encodedChunks, JsonConverter, type JsonConverterOptions } from './large
 import { metadataOf, timeoutMsOf } from './metadata.js';
 import { parseRequests, readNextRequests } from './parse-requests.js';
 import { errorLine, ResponseLines } from './response-lines.js';
-import type { TurnedAwayCalls } from './turned-away-calls.js';
 
 export interface GatewayOptions extends Pick<JsonConverterOptions, 'freeBytes'> {
   /** The methods of the gRPC server by path. They apply the same checks to calls from here. */
@@ -40,7 +42,7 @@ export interface GatewayOptions extends Pick<JsonConverterOptions, 'freeBytes'> 
   readonly authenticatesByCertificate: () => boolean;
   readonly clock: Clock;
   /** Absent: all calls are served. */
-  readonly turnedAway?: TurnedAwayCalls;
+  readonly availability?: Pick<Availability, 'rejectionOf' | 'track'>;
   /** Must call back when the member begins to shut down. */
   onShutdown?(callback: () => void): void;
   /** See `JsonConverterOptions`. */
@@ -48,8 +50,7 @@ export interface GatewayOptions extends Pick<JsonConverterOptions, 'freeBytes'> 
 }
 
 interface GatewayCall extends CallMetadata {
-  /** Whether it ends when the member leaves its clients to the others. */
-  readonly canBeTurnedAway: boolean;
+  readonly origin: Origin;
 }
 
 type Unary = Extract<Method, { kind: 'unary' }>;
@@ -65,6 +66,9 @@ const SHUTDOWN: Status = { code: GrpcCode.Unavailable, details: errors.etcdError
 const EMPTY_MESSAGE = new Uint8Array(0);
 /** A client that accepts it gets the encoded message instead of JSON: a list of many keys costs a tenth. */
 const PROTOBUF = 'application/protobuf';
+
+/** The console marks its calls with this header. A browser's WebSocket has no headers, so there it is a query parameter. */
+const CONSOLE_MARK = 'kontiki-console';
 
 /** Limit of a JSON body: base64, field names and decimal numbers need more bytes than the encoded message. */
 export function maxJsonBytes(maxReceiveBytes: number): number {
@@ -110,10 +114,9 @@ class Gateway {
   }
 
   #rejectionOf(request: Pick<HttpRequest, 'path' | 'query' | 'headers'>): HttpResponse | undefined {
-    const { turnedAway } = this.#options;
-    const status = turnedAway?.status;
-    if (status === undefined || !turnedAway?.includes(this.#paths.get(request.path) ?? '', request)) return undefined;
-    return errorResponse(status.code, status.details);
+    const path = this.#paths.get(request.path);
+    const error = path && this.#options.availability?.rejectionOf(rowOf(path), originOf(request));
+    return error ? errorResponse(GrpcCode.Unavailable, error.message) : undefined;
   }
 
   #handle(request: HttpRequest): HttpResponse | Promise<HttpResponse | StreamedHttpResponse> {
@@ -148,7 +151,7 @@ class Gateway {
       deadlineMs: clock.monotonic() + timeoutMs,
       maxWholeBytes: method.kind === 'unary' ? maxWholeBytes : maxWholeBytes * STREAM_SHARE,
       onRelease: request.releaseBody,
-      canBeTurnedAway: this.#options.turnedAway?.includes(path, request) === true,
+      origin: originOf(request),
     };
     if (method.kind !== 'unary') return this.#callStream(method, call, messages, request);
     const message = (messages.next().value as Uint8Array | undefined) ?? EMPTY_MESSAGE;
@@ -247,11 +250,11 @@ class Gateway {
 
   /** Calls back once, if the client disconnects, the deadline passes, or the call is turned away. @returns stops waiting */
   #onCancelled(
-    { deadlineMs, canBeTurnedAway }: GatewayCall,
+    { path, origin, deadlineMs }: GatewayCall,
     signal: AbortSignal,
     callback: (status: Status) => void,
   ): () => void {
-    const { clock, turnedAway } = this.#options;
+    const { clock, availability } = this.#options;
     const stop = (): void => {
       untrack?.();
       signal.removeEventListener('abort', onDisconnected);
@@ -265,7 +268,11 @@ class Gateway {
     const onDeadline = (): void => end({ code: GrpcCode.DeadlineExceeded, details: 'context deadline exceeded' });
     const timer =
       deadlineMs === Number.POSITIVE_INFINITY ? undefined : clock.after(deadlineMs - clock.monotonic(), onDeadline);
-    const untrack = canBeTurnedAway ? turnedAway?.track(end) : undefined;
+    // As a unary call, because a stream is also tracked from its admission.
+    const caller = { origin, isStream: false, requiresLeader: false };
+    const untrack = availability?.track(rowOf(path), caller, {
+      end: ({ message }) => end({ code: GrpcCode.Unavailable, details: message }),
+    });
     signal.addEventListener('abort', onDisconnected);
     return stop;
   }
@@ -288,6 +295,10 @@ class Gateway {
     if (corsOrigins === undefined || origin === undefined || corsOrigins.includes(origin)) return true;
     return /^https?:\/\/(.*)$/.exec(origin)?.[1] === host;
   }
+}
+
+function originOf({ headers, query }: Pick<HttpRequest, 'headers' | 'query'>): Origin {
+  return headers[CONSOLE_MARK] === undefined && !query.has(CONSOLE_MARK) ? 'json' : 'console';
 }
 
 function errorResponse(code: number, message: string, trailers?: Status['trailers']): HttpResponse {

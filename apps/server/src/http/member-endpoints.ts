@@ -1,7 +1,7 @@
 import { storageVersionOf } from '@kontiki/cluster';
 import type { Logger } from '@kontiki/std';
+import type { ClientGate } from '../availability/client-gate.js';
 import type { Parts } from '../member-parts.js';
-import type { ClientGate } from '../membership/client-gate.js';
 import type { ServerMetrics } from '../observability/server-metrics.js';
 import type { RaftStatus } from './debug-vars.js';
 import { createHealthProbe } from './health-probe.js';

@@ -4,8 +4,8 @@
 import type { HttpRequest } from '@kontiki/daemon/http';
 import type { Clock } from '@kontiki/std';
 import type { Authorizer } from '../admission/authorization.js';
+import type { ClientGate } from '../availability/client-gate.js';
 import type { Parts } from '../member-parts.js';
-import type { ClientGate } from '../membership/client-gate.js';
 
 /** A denial is confirmed with the leader first, and the report must not wait for one. */
 const AUTHORIZATION_TIMEOUT_MS = 500;

@@ -1,9 +1,9 @@
 import { hexId } from '@kontiki/cluster';
 import { type HttpHandler, type HttpRequest, onlyGet } from '@kontiki/daemon/http';
 import type { AuditLog } from '../audit/audit-log.js';
+import type { ClientGate } from '../availability/client-gate.js';
 import type { ReportedSettings } from '../config/reported-settings.js';
 import type { Parts } from '../member-parts.js';
-import type { ClientGate } from '../membership/client-gate.js';
 import { estimatedBytes } from '../memory/states.js';
 import { countKeys } from '../observability/key-count.js';
 import type { RefusedPeers } from '../observability/refused-peers.js';

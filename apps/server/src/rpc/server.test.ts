@@ -7,9 +7,9 @@ import { ManualClock } from '@kontiki/std/testing';
 import { afterEach, expect, it } from 'vitest';
 import { type Authorizer, type AuthorizerDependencies, createAuthorizer } from '../admission/authorization.js';
 import { ServerError } from '../errors.js';
+import type { Check } from './calls/check-call.js';
 import type { RpcMetrics } from './diagnostics/metrics.js';
 import { SlowRequestLog } from './diagnostics/slow-request-log.js';
-import type { Interceptor } from './interceptors/interceptors.js';
 import { createRpcServer } from './server.js';
 import { type FastPath, type Service, service, type UnaryCall } from './service.js';
 
@@ -39,7 +39,7 @@ async function serve(
   maxReceiveBytes = 1000,
   identity?: string,
   authorizer = OPEN,
-  interceptors: readonly Interceptor[] = [],
+  check: Check = () => undefined,
 ): Promise<Running> {
   const counted: string[] = [];
   const logged: Readonly<Record<string, unknown>>[] = [];
@@ -61,7 +61,7 @@ async function serve(
     services,
     authorizer,
     audit: undefined,
-    interceptors,
+    checkOf: () => check,
     metrics,
     slowRequests: new SlowRequestLog({
       thresholdMs: 300,
@@ -269,8 +269,8 @@ it('lets a call wait for a check that cannot decide yet, and loses none of its m
     },
     leaseKeepAlive: (call) => call.receive(({ ID }) => void served.push(ID)),
   });
-  const waiting: Interceptor = () => () => decisions[decisions.push(new Deferred()) - 1]!.promise;
-  const { client } = await serve([leases], 1000, undefined, OPEN, [waiting]);
+  const waiting: Check = () => decisions[decisions.push(new Deferred()) - 1]!.promise;
+  const { client } = await serve([leases], 1000, undefined, OPEN, waiting);
   const { leaseRevoke, leaseKeepAlive } = rpc.LeaseDefinition.methods;
   const lease = (id: number): Uint8Array => Uint8Array.of(0x08, id);
   const codes = Promise.all([

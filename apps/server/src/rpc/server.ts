@@ -10,8 +10,9 @@ import {
   unknownPath,
 } from '@kontiki/daemon/grpc';
 import { type AcceptOptions, type GrpcLimits, GrpcServer, type Method, type Status } from '@kontiki/grpc';
-import { type AnyMethodDefinition, errors, health, rpc } from '@kontiki/proto';
+import { type AnyMethodDefinition, errors } from '@kontiki/proto';
 import type { Clock, Logger } from '@kontiki/std';
+import { rowOf } from '../availability/method-table.js';
 import { MAX_OPEN_CALLS } from '../config/client-limits.js';
 import { ServerError } from '../errors.js';
 import { type MemoryShares, sharesOf } from '../memory/shares.js';
@@ -74,11 +75,6 @@ const WINDOWS = 2048;
 const MEMORY_LIMITS: ReadonlySet<string> = new Set(['maxQueuedBytes', 'maxQueuedBytesOfAll', 'maxReceivedBytesOfAll']);
 const CLOSED_FOR_MEMORY =
   'closed a connection for lack of memory: it held the most unread responses or incomplete requests';
-/** A late renewal loses a lease, and a late health check a member, although both are little work. */
-const URGENT_PATHS: ReadonlySet<string> = new Set([
-  rpc.LeaseDefinition.methods.leaseKeepAlive.path,
-  health.HealthDefinition.methods.check.path,
-]);
 
 export function createRpcServer(options: RpcServerOptions): RpcServer {
   const methods = new Map<string, Method>();
@@ -90,7 +86,7 @@ export function createRpcServer(options: RpcServerOptions): RpcServer {
         ? streaming(definition, key, handler as StreamHandler<unknown, unknown>, options)
         : unary(definition, key, handler as UnaryHandler<unknown, unknown>, fastPaths[key], options);
       const traced = options.tracing?.method(path, served) ?? served;
-      methods.set(path, URGENT_PATHS.has(path) ? { ...traced, isUrgent: true } : traced);
+      methods.set(path, rowOf(path).isUrgent ? { ...traced, isUrgent: true } : traced);
     }
   }
   const { keepalive } = options;

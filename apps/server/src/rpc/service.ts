@@ -4,12 +4,14 @@ import type { MessageSource } from '@kontiki/grpc';
 import type { AnyMethodDefinition, RequestOf, ResponseOf, ServiceDefinition } from '@kontiki/proto';
 import type { Caller, EncodedParts } from '@kontiki/rules';
 import type { CallAuthorization } from '../admission/authorization.js';
+import type { Origin } from '../availability/decide.js';
 import type { OutgoingMessage } from '../reads/calls.js';
 
 export type { OutgoingMessage };
 
 /** A call as its handler sees it. */
 export interface Call {
+  readonly origin: Origin;
   /** First value of a metadata key, which must be in lower case. */
   metadata(key: string): string | undefined;
   /** Common name of the verified client certificate of the connection. */

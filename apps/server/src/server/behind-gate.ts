@@ -3,7 +3,7 @@
  */
 import { type HttpHandler, type Routes, textResponse } from '@kontiki/daemon/http';
 import type { ConnectionHandler, ConnectionInfo } from '@kontiki/daemon/net';
-import type { ClientGate } from '../membership/client-gate.js';
+import type { ClientGate } from '../availability/client-gate.js';
 
 type Socket = Parameters<ConnectionHandler>[0];
 

@@ -1,8 +1,8 @@
 import type { Timer } from '@kontiki/std';
+import { type ClientGate, type GateFacts, needsEvidence } from '../availability/client-gate.js';
+import { ServiceEvidence } from '../availability/service-evidence.js';
 import type { MemberPorts } from '../member/dependencies.js';
 import type { LocalMember } from '../member/local-member.js';
-import { type ClientGate, type GateFacts, needsEvidence } from '../membership/client-gate.js';
-import { ServiceEvidence } from '../membership/service-evidence.js';
 import type { StartContext } from './start-context.js';
 
 const UPDATE_INTERVAL_MS = 250;

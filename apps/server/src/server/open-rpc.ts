@@ -1,6 +1,7 @@
 import { createAuthorizer } from '../admission/authorization.js';
 import { AuditLog } from '../audit/audit-log.js';
 import { Auditor } from '../audit/auditor.js';
+import type { Availability } from '../availability/availability.js';
 import { clientLimitsOf, limitTrailersOf } from '../config/client-limits.js';
 import type { ServerOptions } from '../config/options.js';
 import type { EventLoop } from '../consensus/event-loop.js';
@@ -8,24 +9,14 @@ import type { CallLogs } from '../console/logs.js';
 import type { MemberPorts } from '../member/dependencies.js';
 import type { LocalMember } from '../member/local-member.js';
 import { rpcMetrics } from '../member/metrics-wiring.js';
-import type { ClientGate } from '../membership/client-gate.js';
 import { EventPacer } from '../memory/event-pacer.js';
 import { sharesOf } from '../memory/shares.js';
 import { PlanSender } from '../reads/plan-sender.js';
 import { RangeScheduler } from '../reads/range-scheduler.js';
+import { createCheck } from '../rpc/calls/check-call.js';
 import { RefusalLog } from '../rpc/diagnostics/refusal-log.js';
 import { SlowRequestLog } from '../rpc/diagnostics/slow-request-log.js';
 import { SlowestRequests } from '../rpc/diagnostics/slowest-requests.js';
-import { authorizeOnCurrentState } from '../rpc/interceptors/authorize-on-current-state.js';
-import {
-  countClient,
-  refuseOnLearner,
-  refuseUntilGateOpens,
-  waitForRoom,
-  waitWhilePaused,
-} from '../rpc/interceptors/interceptors.js';
-import { refuseOutOfService } from '../rpc/interceptors/out-of-service.js';
-import { requireLeader } from '../rpc/interceptors/require-leader.js';
 import { createRpcServer, type RpcServer } from '../rpc/server.js';
 import { ClientTable } from '../rpc/services/clients/client-table.js';
 import type { SearchAudit } from '../rpc/services/clients/find-authors.js';
@@ -52,7 +43,7 @@ export function openRpc(
   { options, logger, metrics, onStop, onStopped }: StartContext,
   { clock, random, nextIteration, tracing, limits, createGrpcEngine, listClientsAt }: MemberPorts,
   member: LocalMember,
-  gate: ClientGate,
+  availability: Availability,
   eventLoop: EventLoop,
   hasInvalidCertificateFiles: () => boolean,
 ): Rpc {
@@ -77,6 +68,7 @@ export function openRpc(
   const clients = new ClientTable(member, clock);
   const auditSearch: Rpc['auditSearch'] = { search: async () => '{}' };
   const services = createServices(member, options, {
+    availability,
     searchAudit: (query) => auditSearch.search(query),
     clients,
     listClientsAt,
@@ -122,16 +114,7 @@ export function openRpc(
     authorizer,
     tracing,
     audit: audit && new Auditor(audit, options.audit!.reads),
-    interceptors: [
-      refuseUntilGateOpens(gate),
-      refuseOnLearner(member.consensus),
-      refuseOutOfService(member),
-      waitForRoom(member),
-      countClient(callMetrics),
-      requireLeader(member.consensus, { clock, electionMs: options.member.electionMs }),
-      authorizeOnCurrentState(member.consensus),
-      waitWhilePaused(member.store),
-    ],
+    checkOf: (method) => createCheck(availability, callMetrics, method),
     metrics: callMetrics,
     slowRequests: new SlowRequestLog({
       thresholdMs: options.tuning.warningUnaryRequestDurationMs,

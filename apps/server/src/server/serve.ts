@@ -10,7 +10,6 @@ import { clientLimitsOf } from '../config/client-limits.js';
 import { ActivityRecorder } from '../console/activity.js';
 import { consoleRoutes } from '../console/routes.js';
 import { gatewayRoutes, maxJsonBytes } from '../gateway/gateway.js';
-import { TurnedAwayCalls } from '../gateway/turned-away-calls.js';
 import { createMemberPageGuard } from '../http/foreign-pages.js';
 import { limitsHandler } from '../http/limits.js';
 import { clientRoutes } from '../http/routes.js';
@@ -21,7 +20,6 @@ import { kontikictlCommand } from '../observability/kontikictl-command.js';
 import { AuditRequests } from '../peers/audit-requests.js';
 import { routesForOwnCluster } from '../peers/identity.js';
 import { memberStatusOf } from '../peers/status.js';
-import { outOfService } from '../rpc/interceptors/out-of-service.js';
 import { receiveLimitsOf } from '../rpc/server.js';
 import { connectionsBehindGate } from './behind-gate.js';
 import type { TrackConnection } from './frontends.js';
@@ -62,7 +60,7 @@ export function listenersOf(
 export function serveClients(
   { options, logger }: StartContext,
   { tls, listeners, frontends }: Network,
-  { member, rpc: { server: rpc, clients }, gate, endpoints }: ServingMember,
+  { member, rpc: { server: rpc, clients }, gate, availability, endpoints }: ServingMember,
   further: Routes,
 ): void {
   const { corsOrigins, hostWhitelist, jsonGateway, clientHttpUrls } = options.listening;
@@ -76,7 +74,7 @@ export function serveClients(
       corsOrigins,
       authenticatesByCertificate: () => member.auth.enabled,
       clock: systemClock,
-      turnedAway: new TurnedAwayCalls(gate, () => (member.consensus.isOutOfService ? outOfService(member) : undefined)),
+      availability,
       onShutdown: (callback) => frontends.add(async () => callback()),
       nextIteration: (callback) => void setImmediate(callback),
     });

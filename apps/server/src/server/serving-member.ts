@@ -3,6 +3,8 @@
  */
 import type { Routes } from '@kontiki/daemon/http';
 import { Deferred, pause } from '@kontiki/std';
+import { Availability } from '../availability/availability.js';
+import { CLUSTER_WAIT_MS, ClientGate, GATE_STATES } from '../availability/client-gate.js';
 import { EventLoop } from '../consensus/event-loop.js';
 import { createEndpointDependencies } from '../http/member-endpoints.js';
 import { type EndpointDependencies, metricsRoutes, peerRoutes } from '../http/routes.js';
@@ -13,7 +15,6 @@ import { type LocalMember, openLocalMember } from '../member/local-member.js';
 import { recordOptionMetrics, registerMemberGauges } from '../member/metrics-wiring.js';
 import type { MemberParts } from '../member-parts.js';
 import { warnOfContradictions } from '../membership/check-settings.js';
-import { CLUSTER_WAIT_MS, ClientGate, GATE_STATES } from '../membership/client-gate.js';
 import { publishMember, republishLostAttributes } from '../membership/publish-member.js';
 import { logAuthentication, logMembers } from '../observability/events.js';
 import { routesForOwnCluster } from '../peers/identity.js';
@@ -42,6 +43,7 @@ export interface ServingMember {
   readonly member: LocalMember;
   readonly rpc: Rpc;
   readonly gate: ClientGate;
+  readonly availability: Availability;
   readonly endpoints: EndpointDependencies;
   /**
    * Resolves when the cluster has stored name and client URLs of this member and, with an initial root password, has
@@ -77,8 +79,16 @@ export async function startServingMember(
   registerMemberGauges(metrics, member);
   const gate = new ClientGate(logger.named('server'));
   for (const state of GATE_STATES) metrics.service.clientGate(state).readFrom(() => (gate.state === state ? 1 : 0));
+  const availability = new Availability(member, gate, { clock: ports.clock, electionMs: options.member.electionMs });
   // Before anything is served, because it fails if the audit log cannot be written.
-  const rpc = openRpc(context, ports, member, gate, scheduler, () => listeners.hasInvalidCertificateFiles?.() ?? false);
+  const rpc = openRpc(
+    context,
+    ports,
+    member,
+    availability,
+    scheduler,
+    () => listeners.hasInvalidCertificateFiles?.() ?? false,
+  );
   const endpoints = createEndpointDependencies(member, gate, metrics, logger.named('http'));
   // Before everything that waits for the cluster: that may be waiting for this member, and monitoring has to see it.
   const peers = new Map([...peerApiRoutes(member, options.tuning, context.lifetimes), ...peerRoutes(endpoints)]);
@@ -90,7 +100,7 @@ export async function startServingMember(
   const authEnabled = applyInitialRootPassword(context, ports, member, published);
   openGateWhenReady(context, ports, member, gate, published, authEnabled);
   await waitForCluster(ports, Promise.race([gate.opened, member.failed]), signal);
-  return { member, rpc, gate, endpoints, ready: authEnabled ?? published };
+  return { member, rpc, gate, availability, endpoints, ready: authEnabled ?? published };
 }
 
 /** The log may have changes of the membership that the database lacks. */

@@ -39,6 +39,11 @@ class TracedCall<Call extends CallInfo> implements CallInfo {
     return (this.call as { readonly maxWholeBytes?: number }).maxWholeBytes;
   }
 
+  /** As {@link maxWholeBytes}. */
+  get origin(): string | undefined {
+    return (this.call as { readonly origin?: string }).origin;
+  }
+
   get cancelled(): boolean {
     return this.call.cancelled;
   }

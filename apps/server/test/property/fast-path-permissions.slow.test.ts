@@ -148,7 +148,7 @@ async function run({ granted, isEnabled, signsTokens, isAudited, steps }: Scenar
   const options = {
     audit: isAudited ? new Auditor({ record: (call) => void effects.push(call) }, true) : undefined,
     authorizer: createAuthorizer(member),
-    interceptors: [],
+    checkOf: () => () => undefined,
     metrics: {
       of: () => ({ ...counts, handled: () => noopCounter, handlingSeconds: noopHistogram }),
       clientRequests: () => noopCounter,

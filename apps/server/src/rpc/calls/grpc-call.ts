@@ -4,10 +4,14 @@ import type { Call, StreamControl } from '../service.js';
 
 /** Adapter from a call of `@kontiki/grpc` to the service interface. Base of unary and streaming calls. */
 export class GrpcCall implements Call {
-  readonly #call: CallInfo & Pick<Call, 'maxWholeBytes'>;
+  readonly #call: CallInfo & Partial<Pick<Call, 'maxWholeBytes' | 'origin'>>;
 
   constructor(call: CallInfo) {
     this.#call = call;
+  }
+
+  get origin(): Call['origin'] {
+    return this.#call.origin ?? 'grpc';
   }
 
   get stream(): StreamControl | undefined {

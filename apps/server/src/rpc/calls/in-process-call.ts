@@ -1,12 +1,15 @@
 import type { CallInfo, MessageSource, OutgoingMessage, Status, StreamCall, UnaryCall } from '@kontiki/grpc';
 import { errors } from '@kontiki/proto';
 import { concat, EMPTY } from '@kontiki/std';
+import type { Origin } from '../../availability/decide.js';
 import { LargeResponse } from '../../reads/large-response.js';
 import { FramedMessages, PREFIX_BYTES } from './framed-messages.js';
 
 /** Properties of the request that the call belongs to. */
 export interface CallMetadata {
   readonly path: string;
+  /** Default: `grpc` */
+  readonly origin?: Origin;
   readonly metadata: { get(name: string): string | undefined };
   readonly peer: string;
   /** @see CallInfo.client. Default: `peer` */
@@ -23,6 +26,7 @@ export interface CallMetadata {
 /** A call from the gateway or from another service, not from a gRPC connection. */
 class InProcessCall implements CallInfo {
   readonly path: string;
+  readonly origin: Origin | undefined;
   readonly peer: string;
   readonly client: unknown;
   readonly deadlineMs: number;
@@ -32,8 +36,9 @@ class InProcessCall implements CallInfo {
   readonly #onCancel: (() => void)[] = [];
   #cancelled = false;
 
-  constructor({ path, peer, client = peer, identity, deadlineMs, maxWholeBytes, metadata }: CallMetadata) {
+  constructor({ path, origin, peer, client = peer, identity, deadlineMs, maxWholeBytes, metadata }: CallMetadata) {
     this.path = path;
+    this.origin = origin;
     this.identity = identity;
     this.peer = peer;
     this.client = client;

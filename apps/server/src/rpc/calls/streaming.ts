@@ -7,8 +7,8 @@ import type { Clock } from '@kontiki/std';
 import type { Authorizer, CallAuthorization } from '../../admission/authorization.js';
 import type { Auditor, MethodAudit, StreamAudit } from '../../audit/auditor.js';
 import type { MethodMetrics, RpcMetrics } from '../diagnostics/metrics.js';
-import { type Check, checksOf, type Interceptor, runChecks } from '../interceptors/interceptors.js';
 import type { OutgoingMessage, StreamCall, StreamControl, StreamHandler } from '../service.js';
+import type { Check } from './check-call.js';
 import { toRpcError } from './errors.js';
 import { FramedMessages, PREFIX_BYTES } from './framed-messages.js';
 import { GrpcCall } from './grpc-call.js';
@@ -18,7 +18,7 @@ export interface StreamingOptions {
   readonly authorizer: Authorizer;
   /** `undefined` if auditing is disabled. */
   readonly audit: Auditor | undefined;
-  readonly interceptors: readonly Interceptor[];
+  checkOf(method: AnyMethodDefinition): Check;
   readonly metrics: RpcMetrics;
   readonly clock: Clock;
 }
@@ -29,7 +29,7 @@ interface StreamMethodContext extends Pick<StreamingOptions, 'authorizer' | 'met
   readonly audit: MethodAudit | undefined;
   readonly method: AnyMethodDefinition;
   readonly counts: MethodMetrics;
-  readonly checks: readonly Check[];
+  readonly check: Check;
   readonly handler: StreamHandler<unknown, unknown>;
 }
 
@@ -38,17 +38,16 @@ export function streaming(
   definition: ServiceDefinition,
   name: string,
   handler: StreamHandler<unknown, unknown>,
-  { authorizer, audit, metrics, interceptors, clock }: StreamingOptions,
+  { authorizer, audit, metrics, checkOf, clock }: StreamingOptions,
 ): Method {
   const method = definition.methods[name]!;
-  const checks = checksOf(interceptors, definition, method);
   const context: StreamMethodContext = {
     method,
     handler,
     rule: ruleOf(definition, name),
     authorizer,
     audit: audit?.of(definition, name),
-    checks,
+    check: checkOf(method),
     metrics,
     counts: metrics.of(method),
     clock,
@@ -86,10 +85,10 @@ class GrpcStreamCall extends GrpcCall implements StreamCall<unknown, unknown>, S
   }
 
   run(): void {
-    const { checks, counts } = this.#method;
+    const { check, counts } = this.#method;
     counts.started.add();
     try {
-      const checked = runChecks(checks, this);
+      const checked = check(this);
       const served = checked === undefined ? this.#authorize() : checked.then(() => this.#authorize());
       served.then(
         () => this.#finish(this.cancelled ? errors.GrpcCode.Canceled : errors.GrpcCode.OK),

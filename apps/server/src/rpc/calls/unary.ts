@@ -10,8 +10,8 @@ import { AppliedOverQuotaError } from '../../errors.js';
 import type { MethodMetrics, RpcMetrics } from '../diagnostics/metrics.js';
 import type { RefusalLog } from '../diagnostics/refusal-log.js';
 import type { SlowRequestLog } from '../diagnostics/slow-request-log.js';
-import { type Check, checksOf, type Interceptor, runChecks } from '../interceptors/interceptors.js';
 import type { FastPath, OutgoingMessage, UnaryCall, UnaryHandler } from '../service.js';
+import type { Check } from './check-call.js';
 import { toRpcError } from './errors.js';
 import { GrpcCall } from './grpc-call.js';
 
@@ -19,7 +19,7 @@ export interface UnaryOptions {
   /** `undefined` if auditing is disabled. */
   readonly audit: Auditor | undefined;
   readonly authorizer: Authorizer;
-  readonly interceptors: readonly Interceptor[];
+  checkOf(method: AnyMethodDefinition): Check;
   readonly metrics: RpcMetrics;
   readonly slowRequests: SlowRequestLog;
   readonly refusals?: RefusalLog;
@@ -35,7 +35,7 @@ export function unary(
   fastPath: FastPath | undefined,
   options: UnaryOptions,
 ): Method {
-  const { authorizer, audit, interceptors, metrics, slowRequests, errorTrailers, clock } = options;
+  const { authorizer, audit, checkOf, metrics, slowRequests, errorTrailers, clock } = options;
   const method = definition.methods[name]!;
   const context: UnaryMethodContext = {
     method,
@@ -44,7 +44,7 @@ export function unary(
     audit: audit?.of(definition, name),
     handler,
     fastPath,
-    checks: checksOf(interceptors, definition, method),
+    check: checkOf(method),
     metrics,
     counts: metrics.of(method),
     slowRequests,
@@ -63,7 +63,7 @@ interface UnaryMethodContext {
   readonly audit: MethodAudit | undefined;
   readonly handler: UnaryHandler<unknown, unknown>;
   readonly fastPath: FastPath | undefined;
-  readonly checks: readonly Check[];
+  readonly check: Check;
   readonly metrics: RpcMetrics;
   readonly counts: MethodMetrics;
   readonly slowRequests: SlowRequestLog;
@@ -125,7 +125,7 @@ class GrpcUnaryCall extends GrpcCall implements UnaryCall {
   }
 
   start(): void {
-    const { method, checks, metrics, counts, audit, fastPath } = this.#method;
+    const { method, check, metrics, counts, audit, fastPath } = this.#method;
     counts.started.add();
     counts.messagesReceived.add();
     metrics.receivedBytes.add(this.message.length);
@@ -133,7 +133,7 @@ class GrpcUnaryCall extends GrpcCall implements UnaryCall {
     try {
       if (this.#fastPath === undefined || audit !== undefined) this.#request = decode(method, this.message);
       this.#isValid = true;
-      const checked = runChecks(checks, this);
+      const checked = check(this);
       // A call that waits does not take the fast path, which matches other messages meanwhile.
       if (checked !== undefined) {
         return void checked.then(() => this.#serveWhen(this.#authorize())).catch((error) => this.fail(error));

@@ -5,7 +5,7 @@ import { healthService, ServingStatus } from './health.js';
 const { SERVING, NOT_SERVING } = health.HealthCheckResponse_ServingStatus;
 
 it('a watch gets each change of the status until it is cancelled', async () => {
-  const status = new ServingStatus();
+  const status = new ServingStatus({ isOutOfService: false, onChange() {} });
   const written: number[] = [];
   let cancel = (): void => {};
   const stream = {

@@ -1,4 +1,5 @@
 import { health } from '@kontiki/proto';
+import type { Availability } from '../../availability/availability.js';
 import { ServerError } from '../../errors.js';
 import { type Service, service } from '../service.js';
 
@@ -7,8 +8,17 @@ const { SERVING, NOT_SERVING, SERVICE_UNKNOWN } = health.HealthCheckResponse_Ser
 /** What gRPC health checks are told. */
 export class ServingStatus {
   #isServing = true;
-  #isOutOfService = false;
+  #isOutOfService: boolean;
   readonly #listeners = new Set<() => void>();
+
+  constructor(availability: Pick<Availability, 'isOutOfService' | 'onChange'>) {
+    this.#isOutOfService = availability.isOutOfService;
+    availability.onChange(() => {
+      if (availability.isOutOfService === this.#isOutOfService) return;
+      this.#isOutOfService = availability.isOutOfService;
+      for (const listener of this.#listeners) listener();
+    });
+  }
 
   get value(): health.HealthCheckResponse_ServingStatus {
     return this.#isServing && !this.#isOutOfService ? SERVING : NOT_SERVING;
@@ -16,12 +26,6 @@ export class ServingStatus {
 
   set isServing(isServing: boolean) {
     this.#isServing = isServing;
-    for (const listener of this.#listeners) listener();
-  }
-
-  set isOutOfService(isOutOfService: boolean) {
-    if (isOutOfService === this.#isOutOfService) return;
-    this.#isOutOfService = isOutOfService;
     for (const listener of this.#listeners) listener();
   }
 

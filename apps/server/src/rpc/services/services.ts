@@ -4,6 +4,7 @@ import { QuotaGate } from '../../admission/quotas/quota-gate.js';
 import { collectQuotas } from '../../admission/quotas/quota-metrics.js';
 import { QuotaTable } from '../../admission/quotas/quota-table.js';
 import { UserGate } from '../../admission/quotas/user-gate.js';
+import type { Availability } from '../../availability/availability.js';
 import { clientLimitsOf } from '../../config/client-limits.js';
 import type { ServerOptions } from '../../config/options.js';
 import type { MemberParts } from '../../member-parts.js';
@@ -42,6 +43,7 @@ import { watchAdmission } from './watch/watch-admission.js';
 export const RPC_OVERHEAD_BYTES: number = 512 * 1024;
 
 export interface ServiceDependencies {
+  readonly availability: Availability;
   readonly clock: Clock;
   readonly scheduler: RangeScheduler;
   readonly clients: ClientTable;
@@ -72,12 +74,7 @@ export function createServices(
 ): Service[] {
   const { clock, scheduler, clients, plans, recentRevisions, random, logger, metrics, methods, openCalls } =
     dependencies;
-  const status = new ServingStatus();
-  const followTrouble = (): void => {
-    status.isOutOfService = member.consensus.isOutOfService;
-  };
-  followTrouble();
-  member.trouble.onChange(followTrouble);
+  const status = new ServingStatus(dependencies.availability);
   const delegated = {
     methods,
     isAbortingCalls: dependencies.isAbortingCalls,

@@ -1,7 +1,7 @@
 import { NOT_SERVING_YET } from '@kontiki/daemon/grpc';
 import { withReason } from '@kontiki/daemon/log';
 import { Deferred, type Logger } from '@kontiki/std';
-import { LONE_RESTORE_REMEDY } from './lone-restore.js';
+import { LONE_RESTORE_REMEDY } from '../membership/lone-restore.js';
 
 /** What a member waits for in each state in which it serves no clients. */
 const WAITING_FOR = {

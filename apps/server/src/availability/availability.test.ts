@@ -1,52 +1,23 @@
 import { rpc } from '@kontiki/proto';
-import { ManualClock } from '@kontiki/std/testing';
 import { beforeEach, expect, it } from 'vitest';
-import type { ServerError } from '../../errors.js';
-import type { Call } from '../service.js';
-import type { Check } from './interceptors.js';
-import { requireLeader } from './require-leader.js';
+import { ELECTION_MS, type FakeCall, FakeMember } from './testing/fake-member.js';
 
-const ELECTION_MS = 1000;
+let member: FakeMember;
 
-let clock: ManualClock;
-let check: Check;
-let setLeader: (hasLeader: boolean) => void;
+beforeEach(() => void (member = new FakeMember()));
 
-function startMember(hasLeader: boolean): void {
-  const consensus = {
-    hasLeader,
-    onLeader(listener: (hasLeader: boolean) => void) {
-      setLeader = (now) => listener((consensus.hasLeader = now));
-    },
-  };
-  clock = new ManualClock();
-  check = requireLeader(consensus, { clock, electionMs: ELECTION_MS })(rpc.KVDefinition, rpc.KVDefinition.methods.put)!;
+function setLeader(hasLeader: boolean): void {
+  member.hasLeader = hasLeader;
+  member.notify();
 }
 
-beforeEach(() => startMember(true));
-
-/** A call and its state: waiting, served, or the error that ended it. */
-function open(kind: 'unary' | 'stream', hasleader = 'true'): { state: string; cancel(): void } {
-  const opened = { state: 'waiting', cancel: (): void => {} };
-  const fail = (error: unknown): void => void (opened.state = (error as ServerError).condition);
-  const call: Pick<Call, 'metadata' | 'stream' | 'onCancel'> = {
-    metadata: () => hasleader,
-    stream: kind === 'stream' ? { end: fail, onEnd() {} } : undefined,
-    onCancel: (callback) => void (opened.cancel = callback),
-  };
-  const serve = (): void => void (opened.state = 'served');
-  try {
-    const checked = check(call as Call);
-    if (checked === undefined) serve();
-    else checked.then(serve, fail);
-  } catch (error) {
-    fail(error);
-  }
-  return opened;
+function open(kind: 'unary' | 'stream', requiresLeader = true): FakeCall {
+  const method = kind === 'unary' ? rpc.KVDefinition.methods.put : rpc.WatchDefinition.methods.watch;
+  return member.open(method, { requiresLeader });
 }
 
 async function statesAfter(ms: number, calls: readonly { readonly state: string }[]): Promise<string[]> {
-  await clock.advance(ms);
+  await member.clock.advance(ms);
   return calls.map(({ state }) => state);
 }
 
@@ -62,20 +33,20 @@ it('serves the calls that arrive during an election when it is decided', async (
 it('rejects unary calls after one election timeout without a leader, and all streams after three', async () => {
   const before = open('stream');
   setLeader(false);
-  await clock.advance(0.5 * ELECTION_MS);
+  await member.clock.advance(0.5 * ELECTION_MS);
   const calls = [before, open('stream'), open('unary')];
   expect(await statesAfter(0.5 * ELECTION_MS, calls)).toEqual(['served', 'waiting', 'NoLeader']);
   expect(open('unary').state).toBe('NoLeader');
   expect(await statesAfter(2 * ELECTION_MS - 1, calls)).toEqual(['served', 'waiting', 'NoLeader']);
   expect(await statesAfter(1, calls)).toEqual(['NoLeader', 'NoLeader', 'NoLeader']);
   expect(open('stream').state).toBe('NoLeader');
-  expect(open('stream', 'false').state).toBe('served');
+  expect(open('stream', false).state).toBe('served');
 });
 
 it('ends a stream that waited for one election when a later one takes too long', async () => {
   setLeader(false);
   const calls = [open('stream')];
-  await clock.advance(2 * ELECTION_MS);
+  await member.clock.advance(2 * ELECTION_MS);
   setLeader(true);
   setLeader(false);
   expect(await statesAfter(2 * ELECTION_MS, calls)).toEqual(['served']);
@@ -91,7 +62,7 @@ it('does not serve a call that was cancelled while it waited', async () => {
 });
 
 it('waits no longer on a member that has never had a leader', async () => {
-  startMember(false);
+  member = new FakeMember(false);
   const calls = [open('stream')];
   expect(await statesAfter(0, calls)).toEqual(['waiting']);
   expect(await statesAfter(3 * ELECTION_MS, calls)).toEqual(['NoLeader']);
