@@ -74,17 +74,7 @@ it('a joining member serves no client before it has its snapshot', async (contex
   await expectClosedUntilCaughtUp(context, cluster, 'joining');
 });
 
-it('nor does a restarted member that has a leader and is far behind', async (context) => {
-  const { cluster, first } = await start(context);
-  const second = await cluster.add(first, { learner: true });
-  await until(async () => (await second.client.maintenance.status({})).ok);
-  await second.stop();
-  await writeWithoutSecond(cluster);
-  second.launch();
-  await expectClosedUntilCaughtUp(context, cluster, 'catching_up');
-});
-
-it('nor one that has started before its leader, whose clients are disconnected', async (context) => {
+it('nor does a restarted one that is far behind its returning leader, whose clients are disconnected', async (context) => {
   const { cluster, first } = await start(context);
   const second = await cluster.add(first, { learner: true });
   const status = () => second.client.maintenance.status({}, { timeoutMs: 1000 });
