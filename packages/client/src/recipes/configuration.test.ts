@@ -37,15 +37,14 @@ it('assembles an object from the keys of its fields, and follows them', async ()
   await environment.clock.advance(0);
   expect(config.get('tls')).toMatchObject({ on: false, ca: { file: '7' } });
   expect(['polluted' in (config.get('tls') as object), tls.ca.file]).toEqual([false, '']);
-  expect(warnings.splice(0)).toEqual([expect.stringContaining('db/tls has an invalid value')]);
+  expect(warnings.splice(0)).toEqual([expect.stringContaining('db/tls/__proto__/polluted is ignored')]);
   const whole = { ...tls, on: true };
   await config.set('tls', whole);
   await environment.clock.advance(0);
   expect([config.get('tls'), warnings]).toEqual([whole, []]);
   await client.put('db/tls/on', 'false');
-  await expect(configuration(client, 'db', { tls: { default: tls } })).rejects.toThrow('db/tls/on has no effect');
-  await client.delete('db/tls/on');
   expect((await configuration(client, 'db', { tls: { default: tls } })).get('tls')).toEqual(whole);
+  expect(warnings).toEqual([expect.stringContaining('db/tls/on is ignored: delete it')]);
 });
 
 it('reads empty fields, as an import stores null, and names a field that is invalid JSON', async () => {
@@ -68,23 +67,18 @@ it('warns of each value that it does not use, without showing it', async () => {
   expect(loaded.warnings.join()).not.toContain('secret');
 });
 
-it('refuses a name with a final slash, and its remedies read the keys', async () => {
+it('a final slash makes another name', async () => {
   await using loaded = await load({ port: '2', '/port': '3' }, { port: 1 });
-  const settings = { port: { default: 1 } };
-  await expect(configuration(loaded.client, 'db/', settings)).rejects.toThrow('remove the slash');
-  const below = await configuration(loaded.client.namespace('db/'), '', settings);
-  expect([loaded.config.get('port'), below.get('port')]).toEqual([2, 3]);
+  const other = await configuration(loaded.client, 'db/', { port: { default: 1 } });
+  expect([loaded.config.get('port'), other.get('port')]).toEqual([2, 3]);
 });
 
-it.each([
-  [{ isOn: 'False' }, 'db/isOn is invalid: it is no boolean'],
-  [{ is_on: 'false' }, 'the key db/is_on has no effect'],
-])('does not start with %j stored, unless onInvalid is given', async (stored, message) => {
-  await using loaded = await load(stored, {});
+it('does not start with an invalid value, unless onInvalid is given', async () => {
+  await using loaded = await load({ isOn: 'False' }, {});
   const settings = { isOn: { default: true } };
   await expect(configuration(loaded.client, 'db', settings)).rejects.toMatchObject({
     code: 'INVALID_VALUE',
-    message: expect.stringContaining(message),
+    message: expect.stringContaining('db/isOn is invalid: it is no boolean'),
   });
   const onInvalid = vi.fn();
   const config = await configuration(loaded.client, 'db', settings, { onInvalid });

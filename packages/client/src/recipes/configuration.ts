@@ -9,22 +9,20 @@ import type { StandardSchema } from '../typed/standard-schema.js';
 import type { Duration } from '../values/duration.js';
 import type { KeyValue } from '../values/key-value.js';
 import type { RangeCache } from '../watch/range-cache.js';
-import { findMisplacedSettings } from './misplaced-settings.js';
 import { checkNamed } from './named.js';
-import { type CompletedDefault, completeDefault } from './setting-defaults.js';
+import { completeDefault } from './setting-defaults.js';
 import { checkSettings } from './setting-definitions.js';
 import { isSameValue } from './setting-fields.js';
-import { isMisspelling, spellingOf } from './setting-names.js';
-import { codecOf, decodeFields, decodeSetting, hasFields } from './setting-values.js';
+import { codecOf, decodeSetting, isFieldOf } from './setting-values.js';
 
 /** A setting. */
 export interface Setting<V> {
   /**
-   * Any Standard Schema, such as zod, valibot or arktype. Without one, a value must have the type and the fields of the default; any value is
-   * accepted if that is `undefined` or `null`.
+   * Any Standard Schema, such as zod, valibot or arktype. Without one, a value and its fields must have the types that
+   * they have in the default; any value is accepted where that is `undefined` or `null`.
    */
   readonly schema?: StandardSchema<unknown, V> | undefined;
-  /** The value while the key does not exist. It is an output of the schema, and is never converted. */
+  /** The value while the key does not exist. It is an output of the schema, and is never converted or validated. */
   readonly default: V;
 }
 
@@ -70,7 +68,7 @@ export interface ConfigurationOptions {
 
 const OPTIONS: KindsOf<ConfigurationOptions> = { ...REQUEST_OPTIONS, onInvalid: CALLBACK };
 const WARNING = 'KONTIKI_SETTING_IGNORED';
-/** Further keys that are no settings get one common warning. */
+/** Further keys and fields that are ignored get one common warning. */
 const MAX_UNKNOWN_KEYS = 20;
 const KEY_DECODER = new TextDecoder('utf-8', { ignoreBOM: true });
 
@@ -82,10 +80,8 @@ export class Configuration<S extends Settings> implements AsyncClosable {
   /** The keys of each setting: its own, and those of its fields. */
   readonly #stored: Map<string, Map<string, Stored>> = new Map();
   readonly #unknownKeys: Set<string> = new Set();
-  /** The setting of each misspelt key of the start. A later one may be a setting of a newer version of the program. */
-  readonly #misspelt: Map<string, string> = new Map();
   readonly #values: Map<string, unknown> = new Map();
-  readonly #defaults: ReadonlyMap<string, CompletedDefault>;
+  readonly #defaults: ReadonlyMap<string, unknown>;
   /** The keys of each invalid setting at its last warning. */
   readonly #warned: Map<string, ReadonlyMap<string, Stored>> = new Map();
   readonly #observers: Set<(name: keyof S) => void> = new Set();
@@ -104,10 +100,8 @@ export class Configuration<S extends Settings> implements AsyncClosable {
     this.#settings = settings;
     this.#cache = cache;
     this.#defaults = new Map(Object.entries(settings).map(([name, setting]) => [name, completeDefault(setting)]));
-    for (const { key } of cache.values()) this.#noteMisspelling(KEY_DECODER.decode(key));
     // What it throws for one of the first values rejects `configuration`.
     this.#apply(cache.values(), options.onInvalid ?? ((error) => this.#refuseStart(error)));
-    for (const name of this.#defaults.keys()) this.#checkDefault(name);
     const { onInvalid = (error: EtcdError): void => this.#warnOfInvalid(error) } = options;
     cache.onRevision((changes) => this.#apply(changes, (error) => callListener(onInvalid, error)));
   }
@@ -125,10 +119,10 @@ export class Configuration<S extends Settings> implements AsyncClosable {
   /** The current value. */
   get<Name extends keyof S>(name: Name): Values<S>[Name] {
     const key = this.#key(name);
-    return (this.#values.has(key) ? this.#values.get(key) : this.#defaults.get(key)!.value) as Values<S>[Name];
+    return (this.#values.has(key) ? this.#values.get(key) : this.#defaults.get(key)) as Values<S>[Name];
   }
 
-  /** Stores a value. Observers, including this object, receive it a little later. @throws EtcdError `INVALID_VALUE` */
+  /** Replaces the whole value. Observers, including this object, receive it a little later. @throws EtcdError `INVALID_VALUE` */
   async set<Name extends keyof S>(
     name: Name,
     value: Values<S>[Name] | InputOf<S[Name]>,
@@ -184,45 +178,31 @@ export class Configuration<S extends Settings> implements AsyncClosable {
 
   /** @returns the setting that the key belongs to */
   #store(key: string, kv: Stored | undefined): string | undefined {
-    const name = this.#settingOf(key) ?? this.#misspelt.get(key);
+    const name = this.#settingOf(key);
     // An import from Consul has an empty key for each folder.
     const isAbsent = kv === undefined || (name !== key && kv.value.length === 0 && /(?:^|\/)$/.test(key));
     if (name === undefined) {
       if (isAbsent) this.#unknownKeys.delete(key);
-      else this.#warnOfUnknown(key);
+      else this.#warnOfIgnored(key, `the settings are ${Object.keys(this.#settings).join(', ')}`);
     } else if (isAbsent) this.#stored.get(name)?.delete(key);
     else this.#stored.set(name, (this.#stored.get(name) ?? new Map()).set(key, kv));
     return name;
   }
 
-  #noteMisspelling(key: string): void {
-    if (this.#settingOf(key) !== undefined) return;
-    const meant = Object.entries(this.#settings).find(([name, setting]) =>
-      isMisspelling(hasFields(setting) ? key.split('/', name.split('/').length).join('/') : key, name),
-    );
-    if (meant !== undefined) this.#misspelt.set(key, meant[0]);
-  }
-
   #settingOf(key: string): string | undefined {
     if (Object.hasOwn(this.#settings, key)) return key;
-    const above = Object.keys(this.#settings).filter((name) => key.startsWith(`${name}/`));
-    return (
-      above
-        .sort()
-        .reverse()
-        .find((name) => hasFields(this.#settings[name]!)) ??
-      Object.keys(this.#settings).find((name) => spellingOf(name) === spellingOf(key))
-    );
+    return Object.keys(this.#settings)
+      .filter((name) => key.startsWith(`${name}/`) && isFieldOf(this.#settings[name]!, pathOf(key, name)))
+      .sort()
+      .at(-1);
   }
 
   /** @returns why the setting keeps its last value */
   #update(name: string): EtcdError | undefined {
     const stored = this.#stored.get(name) ?? new Map<string, Stored>();
     try {
-      const { problem } = this.#defaults.get(name)!;
       if (stored.size > 0) this.#values.set(name, this.#decode(name, stored));
-      else if (problem === undefined) this.#values.delete(name);
-      else if (this.#values.has(name)) throw new TypeError(`it was deleted, and its default ${problem}`);
+      else this.#values.delete(name);
     } catch (cause) {
       const message = `${name} ${this.#fallbackOf(name)}: ${messageOf(cause)}`;
       const modRevision = [...stored.values()].reduce((latest, kv) => Math.max(latest, kv.modRevision), 0);
@@ -237,34 +217,23 @@ export class Configuration<S extends Settings> implements AsyncClosable {
   }
 
   #decode(name: string, stored: ReadonlyMap<string, Stored>): unknown {
-    const setting = this.#settings[name]!;
     const own = stored.get(name);
-    const key = this.#folder + name;
-    const isField = (other: string): boolean => own === undefined && other.startsWith(`${name}/`);
-    // The setting's own key replaces what was stored before it. A later write to another key would have no effect.
-    for (const [other, { modRevision }] of stored) {
-      if (other === name || isField(other) || modRevision < (own?.modRevision ?? 0)) continue;
-      throw new TypeError(`the key ${this.#folder}${other} has no effect: delete it, and store the setting in ${key}`);
+    for (const [key, { modRevision }] of stored) {
+      // The setting's own key is meant to replace the fields that were stored before it.
+      if (own === undefined || key === name || modRevision < own.modRevision) continue;
+      this.#warnOfIgnored(key, `delete it, and store the whole setting in ${this.#folder}${name}`);
     }
-    if (own !== undefined) return decodeSetting(setting, own.value);
-    const fields = new Map([...stored].map(([path, kv]) => [path.slice(name.length + 1), kv.value]));
-    const { value, isUnvalidated } = decodeFields(setting, fields);
-    if (!isUnvalidated) return value;
-    const remedy = `store the setting whole, as JSON in the key ${key}`;
-    throw new TypeError(`the schema cannot validate the stored fields together with those of the default: ${remedy}`);
+    const keys = own === undefined ? [...stored.keys()].sort() : [name];
+    const fields = new Map(keys.map((key) => [pathOf(key, name), stored.get(key)!.value]));
+    const { value, unknown } = decodeSetting(this.#settings[name]!, fields);
+    for (const path of unknown) this.#warnOfIgnored([name, ...path].join('/'), `${name} has no such field`);
+    return value;
   }
 
   #refuseStart({ key, modRevision, cause }: EtcdError): never {
     const remedy = 'Correct it, or pass onInvalid to start with the default';
     const message = `${this.#folder}${key} is invalid: ${messageOf(cause)}. ${remedy}`;
     throw new EtcdError('INVALID_VALUE', message, { key, modRevision, cause });
-  }
-
-  #checkDefault(name: string): void {
-    const { problem } = this.#defaults.get(name)!;
-    if (problem === undefined || this.#values.has(name)) return;
-    const remedy = `correct it, use default: undefined, or store a valid value in ${this.#folder}${name}`;
-    throw new EtcdError('INVALID_ARGUMENT', `the default of settings.${name} ${problem}: ${remedy}`);
   }
 
   /** The error's own message may quote the value, which can be a secret. */
@@ -274,15 +243,18 @@ export class Configuration<S extends Settings> implements AsyncClosable {
     const warned = this.#warned.get(name);
     if (warned !== undefined && haveSameValues(warned, stored)) return;
     this.#warned.set(name, new Map(stored));
-    const problem = `${this.#folder}${name} ${stored.size > 0 ? `has an invalid value at revision ${modRevision}` : 'is deleted and has no valid default'}`;
+    const problem = `${this.#folder}${name} has an invalid value at revision ${modRevision}`;
     const remedy = 'correct the value, or pass onInvalid to see the reason';
     warnOnce(WARNING, `${problem}, so the setting ${this.#fallbackOf(name)}: ${remedy}`);
   }
 
-  #warnOfUnknown(key: string): void {
+  #warnOfIgnored(key: string, reason: string): void {
     if (this.#unknownKeys.size < MAX_UNKNOWN_KEYS) this.#unknownKeys.add(key);
-    const subject = this.#unknownKeys.has(key) ? `${this.#folder}${key} is` : `further keys below ${this.#folder} are`;
-    warnOnce(WARNING, `${subject} ignored: the settings are ${Object.keys(this.#settings).join(', ')}`);
+    const isNamed = this.#unknownKeys.has(key);
+    warnOnce(
+      WARNING,
+      isNamed ? `${this.#folder}${key} is ignored: ${reason}` : `further keys below ${this.#folder} are ignored`,
+    );
   }
 }
 
@@ -304,25 +276,20 @@ export async function configuration<S extends Settings>(
   checkNamed(client, name);
   checkSettings(settings);
   checkOptions(options, OPTIONS);
-  if (name.endsWith('/')) {
-    const remedy = `remove the slash from the name. For the keys below ${name}/, pass client.namespace(name) and the name ''`;
-    throw new EtcdError('INVALID_ARGUMENT', `the name ${JSON.stringify(name)} has a final slash: ${remedy}`);
-  }
   const space = client.namespace(`${name}/`);
   const keys = space.namespace('', { keys: 'bytes' });
   const { signal, timeout } = options;
   const cache = await openReplica(keys, { prefix: '' }, { as: 'bytes', signal, timeout }, { stateOnly: true });
   try {
-    const misplaced = await findMisplacedSettings(client, name, Object.keys(settings), cache, { signal, timeout });
-    if (misplaced !== undefined) {
-      if (options.onInvalid === undefined) throw misplaced;
-      options.onInvalid(misplaced);
-    }
     return new Configuration(space, `${name}/`, settings, cache, options);
   } catch (error) {
     await cache.close();
     throw error;
   }
+}
+
+function pathOf(key: string, setting: string): readonly string[] {
+  return key === setting ? [] : key.slice(setting.length + 1).split('/');
 }
 
 function haveSameValues(a: ReadonlyMap<string, Stored>, b: ReadonlyMap<string, Stored>): boolean {

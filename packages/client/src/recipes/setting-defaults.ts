@@ -8,6 +8,7 @@ import {
   isPlainObject,
   isSameValue,
   leavesOf,
+  type Path,
   startsWith,
   typeOf,
   valueAt,
@@ -20,50 +21,23 @@ export interface SettingType {
   readonly default: unknown;
 }
 
-export interface CompletedDefault {
-  readonly value: unknown;
-  /** Completes "the default …" if it may still lack fields. */
-  readonly problem?: string | undefined;
+interface Validated {
+  readonly input: unknown;
+  readonly output: unknown;
+  readonly stored: readonly Path[];
+  /** The fields of stored objects that were missing, and come from the default. */
+  readonly filled: readonly Path[];
 }
 
-export interface DecodedSetting {
-  readonly value: unknown;
-  /** The value differs from what the schema has returned, so it may break a rule between its fields. */
-  readonly isUnvalidated: boolean;
-}
+const UNVALIDATED =
+  'the schema cannot validate the stored fields together with those of the default: store all fields, as JSON in the key of the setting';
 
-type Path = readonly string[];
-
-/** Inputs with which a schema can show that it converts, for example text or seconds to milliseconds. */
-const SAMPLE_INPUTS: readonly unknown[] = [1, 10, 1_000, '1', '1s', '1ms', 'true', true];
-const REJECTED_PRIMITIVE = 'is rejected by its schema (one that converts must accept the default, too)';
-
-/** Adds the fields that the default lacks and the schema supplies. Never throws. */
-export function completeDefault(setting: SettingType): CompletedDefault {
+/** Adds the fields that the default lacks and the schema supplies. Never throws: no schema can judge its own output. */
+export function completeDefault(setting: SettingType): unknown {
   const { schema, default: value } = setting;
-  if (schema === undefined) return { value };
-  if (!isPlainObject(value)) return { value, problem: isRejected(schema, value) ? REJECTED_PRIMITIVE : undefined };
+  if (schema === undefined || !isPlainObject(value)) return value;
   const result = tryValidate(schema, inputOf(setting));
-  if (result.issues === undefined) return { value: withMissing(value, result.value) };
-  const paths = result.issues.map(pathOf);
-  const missing = paths
-    .filter((path) => isPlainObject(valueAt(value, path.slice(0, -1))) && valueAt(value, path) === undefined)
-    .map((path) => path.join('.'));
-  if (missing.length > 0) return { value, problem: `lacks ${missing.join(', ')}` };
-  const isRejectedAsWhole = paths.some((path) => path.length === 0);
-  return { value, problem: isRejectedAsWhole ? 'is rejected by its schema' : undefined };
-}
-
-/** Whether a primitive default is no input of a schema that, as far as it shows, returns only what it also accepts. */
-function isRejected(schema: StandardSchema<unknown, unknown>, value: unknown): boolean {
-  if (!['string', 'number', 'boolean'].includes(typeof value)) return false;
-  if (tryValidate(schema, value).issues === undefined) return false;
-  return ![undefined, String(value), ...SAMPLE_INPUTS].some((input) => {
-    const first = tryValidate(schema, input);
-    if (first.issues !== undefined || typeof first.value !== typeof value) return false;
-    const second = tryValidate(schema, first.value);
-    return second.issues !== undefined || !Object.is(second.value, first.value);
-  });
+  return result.issues === undefined ? withMissing(value, result.value) : value;
 }
 
 /** The default as an input. Each field is in its JSON form; if the schema rejects that, as it is; or else left out. */
@@ -107,12 +81,16 @@ function rescaled(schema: StandardSchema<unknown, unknown>, like: unknown, input
   return withAll(scaled.filter(({ path, own }) => outputAt(second, path) === own));
 }
 
-/** Puts back the fields of the default that are not stored, except those that the schema computes from others. */
+/**
+ * Puts back the fields of the default that are not stored, except those that the schema computes from others.
+ *
+ * @throws TypeError if the result differs from what the schema has returned, so that it may break a rule between fields
+ */
 export function withDefaults(
   { schema, default: like }: SettingType,
-  { input, output, stored }: { readonly input: unknown; readonly output: unknown; readonly stored: readonly Path[] },
-): DecodedSetting {
-  if (schema === undefined) return { value: output, isUnvalidated: false };
+  { input, output, stored, filled }: Validated,
+): unknown {
+  if (schema === undefined) return output;
   const isRead = (path: Path): boolean =>
     [withoutField(input, path), withField(input, path, null)].some((other) => {
       const result = tryValidate(schema, other);
@@ -121,7 +99,8 @@ export function withDefaults(
   const isConverted = (path: Path): boolean => {
     const [own, found] = [valueAt(like, path), valueAt(output, path)];
     if (own === undefined || own === found || isPlainObject(own)) return false;
-    if (stored.some((other) => startsWith(path, other) || startsWith(other, path))) return false;
+    const isStored = stored.some((other) => startsWith(path, other) || startsWith(other, path));
+    if (isStored && !filled.some((other) => startsWith(path, other))) return false;
     if (!path.every((_, depth) => isPlainObject(valueAt(output, path.slice(0, depth))))) return false;
     return valueAt(input, path) === undefined || (found !== undefined && isRead(path));
   };
@@ -130,10 +109,8 @@ export function withDefaults(
     return typeOf(own) !== typeOf(found) || !isSameValue(own, found);
   };
   const converted = leavesOf(like).filter(isConverted);
-  return {
-    value: converted.reduce((whole, path) => withField(whole, path, valueAt(like, path)), output),
-    isUnvalidated: converted.some(differs),
-  };
+  if (converted.some(differs)) throw new TypeError(UNVALIDATED);
+  return converted.reduce((whole, path) => withField(whole, path, valueAt(like, path)), output);
 }
 
 /** @returns `own` itself if it lacks nothing */
@@ -157,7 +134,7 @@ function jsonFormOf(value: unknown): unknown {
 }
 
 /** For inputs that nobody has stored, and that must not end the program. */
-function tryValidate(schema: StandardSchema<unknown, unknown>, input: unknown): StandardResult<unknown> {
+export function tryValidate(schema: StandardSchema<unknown, unknown>, input: unknown): StandardResult<unknown> {
   try {
     return resultOf(schema, copyOf(input));
   } catch {

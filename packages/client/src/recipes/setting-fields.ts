@@ -1,5 +1,8 @@
 /* Reads and replaces the nested fields of a setting. No function changes its arguments. */
 
+/** The names that lead to a field. Empty for the whole value. */
+export type Path = readonly string[];
+
 export function withField(whole: unknown, [name, ...rest]: readonly string[], value: unknown): unknown {
   if (name === undefined) return value;
   if (typeOf(whole ?? {}) !== 'object') throw new TypeError(`a value of type ${typeOf(whole)} has no field ${name}`);
@@ -19,8 +22,9 @@ export function typeOf(value: unknown): string {
   return Array.isArray(value) ? 'array' : typeof value;
 }
 
+/** Also true for the plain objects of another realm, as `structuredClone` returns them in Jest. */
 export function isPlainObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeOf(value) === 'object' && Object.getPrototypeOf(value) === Object.prototype;
+  return typeOf(value) === 'object' && Object.getPrototypeOf(Object.getPrototypeOf(value) ?? Object.prototype) === null;
 }
 
 export function withoutField(whole: unknown, path: readonly string[]): unknown {
@@ -45,8 +49,9 @@ export function startsWith(path: readonly string[], prefix: readonly string[]): 
 /** Whether observers need not be told of a change. A schema can produce values that JSON does not have. */
 export function isSameValue(a: unknown, b: unknown): boolean {
   const replacer = (_: string, part: unknown): unknown => {
-    if (part instanceof Set || part instanceof Map) return [...part];
-    return typeof part === 'bigint' || part instanceof RegExp ? String(part) : part;
+    const tag = Object.prototype.toString.call(part);
+    if (tag === '[object Set]' || tag === '[object Map]') return [...(part as Iterable<unknown>)];
+    return tag === '[object BigInt]' || tag === '[object RegExp]' ? String(part) : part;
   };
   try {
     return a === b || JSON.stringify(a, replacer) === JSON.stringify(b, replacer);

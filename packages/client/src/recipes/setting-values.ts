@@ -4,22 +4,45 @@
  * decides that, or else the type of the default.
  */
 import { type Codec, json } from '../typed/codec.js';
-import { outputOf, pathOf, resultOf, type StandardResult, type StandardSchema } from '../typed/standard-schema.js';
-import { type DecodedSetting, inputOf, type SettingType, withDefaults } from './setting-defaults.js';
-import { copyOf, isPlainObject, startsWith, typeOf, valueAt, withField } from './setting-fields.js';
+import { describeIssues, pathOf, resultOf, type StandardIssue, type StandardResult } from '../typed/standard-schema.js';
+import { inputOf, type SettingType, tryValidate, withDefaults } from './setting-defaults.js';
+import {
+  copyOf,
+  isSameValue,
+  type Path,
+  startsWith,
+  typeOf,
+  valueAt,
+  withField,
+  withoutField,
+} from './setting-fields.js';
+import { allowsField, differences, pathsOf, suits } from './setting-shape.js';
 
-/** A setting, and the input of its schema to which the stored keys are added. */
+export interface DecodedSetting {
+  readonly value: unknown;
+  /** The stored fields that have no effect, such as those of a newer version of the program. */
+  readonly unknown: readonly Path[];
+}
+
+/** A setting, and its default as an input of its schema, to which the stored keys are added. */
 interface Decoding extends SettingType {
   readonly input: unknown;
 }
 
-/** The output of the schema, and its input. */
-type Attempt = StandardResult<unknown> & { readonly input?: unknown };
+/** The output of the schema, its input, and the missing fields of stored objects that were taken from the default. */
+interface Success {
+  readonly value: unknown;
+  readonly input: unknown;
+  readonly filled: readonly Path[];
+  readonly issues?: undefined;
+}
+
+type Attempt = Success | { readonly issues: readonly StandardIssue[] };
 
 /** One stored key. */
 interface Field {
   /** Empty for the setting's own key. */
-  readonly path: readonly string[];
+  readonly path: Path;
   /** The default at that path. */
   readonly like: unknown;
   /** The one or two values that the text can mean, the preferred one first. */
@@ -31,30 +54,35 @@ interface Field {
 const MAX_COMBINATIONS = 1024;
 const UTF8 = new TextDecoder('utf-8', { fatal: true });
 
-/** Decodes the setting's own key. @throws if it is invalid */
-export function decodeSetting(setting: SettingType, bytes: Uint8Array): unknown {
-  return decode({ ...setting, input: undefined }, [fieldOf(setting, [], bytes)]).value;
+/**
+ * @param stored  the setting's own key by the path `[]`, or else the keys that replace fields of the default
+ * @throws if they are invalid
+ */
+export function decodeSetting(setting: SettingType, stored: ReadonlyMap<Path, Uint8Array>): DecodedSetting {
+  const fields = [...stored].map(([path, bytes]) => fieldOf(setting, path, bytes));
+  const { value, input, filled } = decode({ ...setting, input: inputOf(setting) }, fields);
+  return {
+    value: withDefaults(setting, { input, output: value, stored: [...stored.keys()], filled }),
+    unknown: unknownFields(setting, input, value),
+  };
 }
 
-/** Whether the keys below the setting's name are its fields. */
-export function hasFields({ schema, default: like }: SettingType): boolean {
-  if (like === undefined || like === null) return schema !== undefined;
-  return isPlainObject(like);
+/** Whether a key below the setting's name is one of its fields. */
+export function isFieldOf({ schema, default: like }: SettingType, path: Path): boolean {
+  return like === undefined || like === null ? schema !== undefined : allowsField(like, path, schema !== undefined);
 }
 
-/** The default with some fields replaced. @param stored  by their path, such as `ca/file` */
-export function decodeFields(setting: SettingType, stored: ReadonlyMap<string, Uint8Array>): DecodedSetting {
-  const fields = [...stored.keys()].sort().map((path) => fieldOf(setting, path.split('/'), stored.get(path)!));
-  const { input, value } = decode({ ...setting, input: inputOf(setting) }, fields);
-  return withDefaults(setting, { input, output: value, stored: fields.map(({ path }) => path) });
-}
-
-export function codecOf(setting: SettingType): Codec<unknown> {
-  return json(schemaOf(setting));
+/** For `set`. Without a schema it accepts exactly the fields of the default, because any other would be ignored. */
+export function codecOf({ schema, default: like }: SettingType): Codec<unknown> {
+  const validate = (value: unknown): StandardResult<unknown> => {
+    const issues = differences(like, value);
+    return issues.length === 0 ? { value } : { issues };
+  };
+  return json(schema ?? { '~standard': { version: 1, vendor: 'kontiki', validate } });
 }
 
 /** Finds readings of the fields that the schema accepts. */
-function decode(setting: Decoding, fields: readonly Field[]): { readonly value: unknown; readonly input?: unknown } {
+function decode(setting: Decoding, fields: readonly Field[]): Success {
   const preferred = new Map(fields.map((field) => [field, field.readings[0]]));
   const first = attempt(setting, preferred);
   if (first.issues === undefined) return first;
@@ -90,7 +118,7 @@ function decode(setting: Decoding, fields: readonly Field[]): { readonly value: 
     const isStored = fields.some((field) => startsWith(path, field.path) || startsWith(field.path, path));
     return isStored ? issue : { path, message: `${issue.message} (store this field too)` };
   });
-  return outputOf({ issues: explained });
+  throw new TypeError(describeIssues(explained));
 }
 
 /** Validates one reading of each field. */
@@ -111,21 +139,48 @@ function attempt(setting: Decoding, readings: ReadonlyMap<Field, unknown>): Atte
 }
 
 function validateWith(setting: Decoding, readings: ReadonlyMap<Field, unknown>): Attempt {
+  const { schema, default: like } = setting;
   let { input } = setting;
   for (const [{ path }, reading] of readings) input = withField(input, path, reading);
-  const result = resultOf(schemaOf(setting), copyOf(input));
-  return result.issues === undefined ? { value: result.value, input } : result;
+  const missing = pathsOf('missing', like, input).filter((path) => valueAt(setting.input, path) !== undefined);
+  const filledWith = (paths: readonly Path[]): unknown =>
+    paths.reduce((whole, path) => withField(whole, path, valueAt(setting.input, path)), input);
+  if (schema === undefined) {
+    const issues = differences(like, input).filter(({ kind }) => kind === 'invalid');
+    if (issues.length > 0) return { issues };
+    return { value: pathsOf('unknown', like, input).reduce(withoutField, filledWith(missing)), input, filled: missing };
+  }
+  const validate = (filled: readonly Path[]): Attempt => {
+    const result = resultOf(schema, copyOf(filledWith(filled)));
+    return result.issues === undefined ? { value: result.value, input: filledWith(filled), filled } : result;
+  };
+  // A field that the schema does not require may have been left out on purpose.
+  const asStored = validate([]);
+  if (asStored.issues === undefined || missing.length === 0) return asStored;
+  return missing.reduce((best, path) => {
+    if (best.issues !== undefined) return best;
+    const without = validate(best.filled.filter((other) => other !== path));
+    return without.issues === undefined ? without : best;
+  }, validate(missing));
+}
+
+/** With a schema, these are the fields that neither the default nor the output has, if the output is the same without them. */
+function unknownFields({ schema, default: like }: SettingType, input: unknown, output: unknown): readonly Path[] {
+  const paths = pathsOf('unknown', like, input).filter((path) => valueAt(output, path) === undefined);
+  if (schema === undefined || paths.length === 0) return paths;
+  const without = tryValidate(schema, paths.reduce(withoutField, input));
+  return without.issues === undefined && isSameValue(without.value, output) ? paths : [];
 }
 
 /** @throws if the bytes have no reading */
-function fieldOf(setting: SettingType, path: readonly string[], bytes: Uint8Array): Field {
+function fieldOf(setting: SettingType, path: Path, bytes: Uint8Array): Field {
   const text = UTF8.decode(bytes);
   const like = valueAt(setting.default, path);
   const hasSchema = setting.schema !== undefined;
   const candidates = readingsOf(text, like, hasSchema);
   const readings = candidates.filter((reading) => hasSchema || suits(like, reading));
   const problem = candidates.length === 0 ? 'it is not valid JSON' : `it is no ${typeOf(like)}`;
-  if (readings.length === 0) outputOf({ issues: [{ message: problem, path }] });
+  if (readings.length === 0) throw new TypeError(describeIssues([{ message: problem, path }]));
   // A schema that coerces would accept the number too, after it has lost digits.
   const losesDigits = typeof readings[0] === 'number' && String(readings[0]) !== text.trim();
   const prefersText = typeof like === 'string' ? path.length > 0 || losesDigits : typeof like === 'bigint';
@@ -149,34 +204,6 @@ function readingsOf(text: string, like: unknown, hasSchema: boolean): unknown[] 
   if (typeof parsed === 'number' && !Number.isFinite(parsed)) return [text];
   if (parsed === null || typeof parsed === 'string') return [parsed];
   return isNumberOrBoolean(parsed) || mayLookLikeJson ? [parsed, text] : [parsed];
-}
-
-function schemaOf({ schema, default: like }: SettingType): StandardSchema {
-  const validate = (value: unknown): StandardResult<unknown> => {
-    const issues = differences(like, value, []);
-    return issues.length === 0 ? { value } : { issues };
-  };
-  return schema ?? { '~standard': { version: 1, vendor: 'kontiki', validate } };
-}
-
-/** How a value differs in form from the default. An empty object as the default allows any fields. */
-function differences(
-  like: unknown,
-  value: unknown,
-  path: readonly string[],
-): { message: string; path: readonly string[] }[] {
-  if (value === undefined && like !== undefined && path.length > 0) return [{ message: 'it is missing', path }];
-  if (!suits(like, value)) return [{ message: `it is no ${typeOf(like)}`, path }];
-  if (!isPlainObject(like) || Object.keys(like).length === 0) return [];
-  const unknown = Object.keys(value as object)
-    .filter((name) => !Object.hasOwn(like, name) && valueAt(value, [name]) !== undefined)
-    .map((name) => ({ message: 'the default has no such field', path: [...path, name] }));
-  const known = Object.keys(like).flatMap((name) => differences(like[name], valueAt(value, [name]), [...path, name]));
-  return [...unknown, ...known];
-}
-
-function suits(like: unknown, value: unknown): boolean {
-  return like === undefined || like === null || typeOf(value) === typeOf(like);
 }
 
 function isNumberOrBoolean(value: unknown): boolean {

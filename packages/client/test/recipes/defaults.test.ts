@@ -1,3 +1,4 @@
+import { runInNewContext } from 'node:vm';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { Client } from '../../src/index.js';
 import { configuration } from '../../src/recipes/index.js';
@@ -64,7 +65,7 @@ it.each([typed('string', 'undefined'), any((n: number) => Number(n) + 1)])(
   async (other) => {
     const settings = { db: { schema: object({ host, other }), default: { host: '', other: 5_000 } } };
     await client.put('app/db/host', 'prod');
-    await expect(configuration(client, 'app', settings)).rejects.toThrow('whole, as JSON in the key app/db');
+    await expect(configuration(client, 'app', settings)).rejects.toThrow('store all fields, as JSON');
     await client.put('app/db', '{"host":"prod","other":"1"}');
     expect((await configuration(client, 'app', settings)).get('db')).toMatchObject({ host: 'prod' });
   },
@@ -101,15 +102,26 @@ it('a default gets missing fields from the schema, and undefined is a default fo
   expect(values).toEqual({ completed: { a: 7, b: 5_000 }, optional: undefined });
 });
 
-it('a default that lacks a field is never served', async () => {
-  const settings = { db: { schema: object({ host }), default: {} } };
-  await expect(configuration(client, 'app', settings)).rejects.toThrow('the default of settings.db lacks host');
+it.each<[string, ReturnType<typeof where>, unknown]>([
+  ['another type', where((value) => /^\d+ kB$/.test(`${value}`), Number.parseInt), 64],
+  ['an object for a text', where((value) => typeof value === 'string', URL.parse), { host: 'a' }],
+  ['other fields', object({ seconds: typed('number') }), { ms: 5_000 }],
+])('a default is served although it is no input of its schema: %s', async (_, schema, value) => {
+  expect((await configuration(client, 'app', { a: { schema, default: value } })).get('a')).toEqual(value);
+});
+
+it('a default from another realm gets its stored fields', async () => {
   await client.put('app/db/host', 'prod');
-  const warnings = recordWarnings();
-  const config = await configuration(client, 'app', settings);
-  await client.delete('app/db/host');
-  await pass();
-  expect([config.get('db'), warnings]).toEqual([{ host: 'prod' }, [expect.stringContaining('keeps its last value')]]);
+  const config = await configuration(client, 'app', { db: { default: runInNewContext('({ host: "", port: 1 })') } });
+  expect(config.get('db')).toEqual({ host: 'prod', port: 1 });
+});
+
+it('a stored object gets the missing fields that its schema requires, as they are in the default', async () => {
+  await client.put('app/db', '{"host":"prod"}');
+  const seconds = where(Number.isFinite, (value: number) => value * 1_000);
+  const schema = object({ host, proxy: typed('string', 'undefined'), ms: seconds });
+  const config = await configuration(client, 'app', { db: { schema, default: { host: '', proxy: 'a', ms: 5_000 } } });
+  expect(config.get('db')).toEqual({ host: 'prod', ms: 5_000 });
 });
 
 it.each<[string, unknown]>([
@@ -121,7 +133,6 @@ it.each<[string, unknown]>([
   ['settings.port.schema must be a Standard Schema', { schema: Number, default: 1 }],
   ['settings.port.default must be a value', { default: host }],
   ['has a function as its default', { default: () => 1 }],
-  ['is rejected by its schema', { schema: where(() => false), default: { min: 2, max: 1 } }],
 ])('an invalid definition is refused: %s', async (message, port) => {
   await expect(configuration(client, 'app', { port: port as never })).rejects.toMatchObject({
     code: 'INVALID_ARGUMENT',
