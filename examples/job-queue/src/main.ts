@@ -17,7 +17,7 @@ export async function run(client: Client, print: (line: string) => void): Promis
   await client.leases.revoke(lost.lease.id);
 
   await using session = await openSession(client);
-  while ((await jobs.size()) > 0) {
+  for (let left = await jobs.size(); left > 0; left--) {
     await using job = await jobs.take({ session });
     const { square } = job.value;
     // The result is written in the transaction that removes the job.

@@ -30,6 +30,7 @@ export class History {
   /** A key that the user may read, for probes. */
   readableKey: Uint8Array = Uint8Array.of(0);
   #generation = 0;
+  #bumps = 0;
   /** 0 while it is unknown. */
   #clusterId = 0n;
   #revision = 0;
@@ -45,6 +46,11 @@ export class History {
   /** Increases with each new history. Revisions of different generations cannot be compared. */
   get generation(): number {
     return this.#generation;
+  }
+
+  /** Increases with each new history, and with each restore that has bumped the revision. */
+  get recoveries(): number {
+    return this.#generation + this.#bumps;
   }
 
   /** To be called before a request is sent or a stream is opened. */
@@ -103,6 +109,7 @@ export class History {
     this.#revision = revision;
     this.#seenMs += elapsedMs;
     if (before === 0 || revision - before < MAX_GROWTH.revisions + MAX_GROWTH.perMs * elapsedMs) return;
+    this.#bumps++;
     const error = historyChanged(`its revision has jumped from ${before} to ${revision}`);
     for (const [listener, { includesBumps }] of [...this.#listeners]) if (includesBumps) listener(error);
   }

@@ -10,6 +10,7 @@ import { deleteLatePuts, deleteUncertainPut } from './delete-late-puts.js';
 import { followState } from './follow-state.js';
 import { checkNamed } from './named.js';
 import { type Claim, QueueItem } from './queue-item.js';
+import { isItem, priorityPart, QueueOrder } from './queue-order.js';
 import { type AcquireOptions, checkAcquireOptions } from './queued-key.js';
 import { retryUntilAnswered } from './retry-until-answered.js';
 import { openSession, type Session } from './session.js';
@@ -28,6 +29,9 @@ const PRIORITY: Kind = {
 };
 const PUT_OPTIONS: KindsOf<PutElementOptions> = { ...REQUEST_OPTIONS, priority: PRIORITY };
 
+/** A consumer that has lost so many items to others looks for the first free one again. */
+const MAX_LOST_CLAIMS = 16;
+
 let queues = 0;
 
 /** Stands for the value of an item that the codec rejects. */
@@ -35,10 +39,7 @@ class InvalidItem {
   constructor(readonly error: EtcdError) {}
 }
 
-/**
- * A queue: items are taken in the order in which they were put, smallest priority first. Each `take` reads all keys, so
- * a queue is suitable for thousands of items, not for millions.
- */
+/** A queue: items are taken in the order in which they were put, smallest priority first. */
 export class Queue<V = string, In = V> {
   readonly name: string;
   readonly #space: Namespace;
@@ -46,9 +47,9 @@ export class Queue<V = string, In = V> {
   /** All keys below the name: items and claims. As bytes, because a user's own key need not be text. */
   readonly #keys: Namespace<Uint8Array>;
   readonly #items: Namespace<Uint8Array>;
-  readonly #claims: Namespace<Uint8Array>;
+  readonly #order: QueueOrder;
   /** The revisions of the items that the codec has rejected. They are passed over until they change. */
-  #invalid: Map<string, number> = new Map();
+  readonly #invalid: Map<string, number> = new Map();
   /** The items that calls of `take` are trying to claim. */
   readonly #claiming: Set<string> = new Set();
   /** Consumers take turns only with those of the same object, because another codec may accept other items. */
@@ -59,7 +60,7 @@ export class Queue<V = string, In = V> {
     this.#space = space;
     this.#keys = space.namespace(`${name}/`, { keys: 'bytes' });
     this.#items = this.#keys.namespace('items/');
-    this.#claims = this.#keys.namespace('taken/');
+    this.#order = QueueOrder.of(this.#keys);
     this.name = name;
     this.#codec = codec;
   }
@@ -68,7 +69,7 @@ export class Queue<V = string, In = V> {
   async put(value: In, options: PutElementOptions = {}): Promise<void> {
     checkOptions(options, PUT_OPTIONS);
     const { priority = 0, signal, timeout } = options;
-    const key = `${this.name}/items/${`${priority}`.padStart(5, '0')}/${this.#unique()}`;
+    const key = `${this.name}/items/${priorityPart(priority)}/${this.#unique()}`;
     const { format } = this.#space.store({ value: this.#codec });
     const encoded = format.encode(key, value, 'queue(client, name, json()) takes other values');
     await this.#space.put(key, encoded, { signal, timeout });
@@ -100,33 +101,18 @@ export class Queue<V = string, In = V> {
     }
   }
 
-  /** Number of items, including those that are being processed. */
+  /** Number of items, including those that are being processed. It reads all their keys. */
   async size(options?: RequestOptions): Promise<number> {
     if (options !== undefined) checkOptions(options, REQUEST_OPTIONS);
     const { signal, timeout } = options ?? {};
     const { kvs } = await this.#items.list({ prefix: '', as: 'none', signal, timeout }).all();
-    return kvs.filter(isElement).length;
+    return kvs.filter(isItem).length;
   }
 
   async #next(session: Session, turn: Turn, signal: AbortSignal, onMustWait: () => void): Promise<Claim<V>> {
-    const { calls } = this.#space.connection;
-    const read = this.#space
-      .txn()
-      .then(() => [
-        this.#items.op.get({ prefix: '' }, { as: 'none' }),
-        this.#claims.op.get({ prefix: '' }, { as: 'none' }),
-      ]);
+    const limit = (): number => MAX_LOST_CLAIMS + this.#claiming.size;
     for (;;) {
-      const { revision, results } = await retryUntilAnswered(calls, signal, () => read.commit({ signal }));
-      const taken = new Set(results[1].kvs.map(({ key }) => toLatin1(key)));
-      const items = results[0].kvs
-        .filter(isElement)
-        .map(({ key, createRevision, modRevision }) => ({ id: toLatin1(key), createRevision, modRevision }));
-      const invalid = items.filter(({ id, modRevision }) => this.#invalid.get(id) === modRevision);
-      this.#invalid = new Map(invalid.map(({ id, modRevision }) => [id, modRevision]));
-      const free = items
-        .filter(({ id }) => !taken.has(id) && !this.#invalid.has(id))
-        .sort((a, b) => priorityOf(a.id) - priorityOf(b.id) || a.createRevision - b.createRevision);
+      const { ids: free, revision } = await this.#order.findFree(this.#invalid, limit, signal);
       // The next waiter can claim the next item meanwhile.
       if (free.length > 1) turn.end();
       for (const id of this.#inClaimOrder(free)) {
@@ -156,9 +142,9 @@ export class Queue<V = string, In = V> {
   }
 
   /** Passes over the items that concurrent calls are claiming. If no other is left, it competes for the first of them. */
-  *#inClaimOrder(free: readonly { readonly id: string }[]): Generator<string> {
+  *#inClaimOrder(free: readonly string[]): Generator<string> {
     let passed: string | undefined;
-    for (const { id } of free) {
+    for (const id of free) {
       if (this.#claiming.has(id)) passed ??= id;
       else yield id;
     }
@@ -245,13 +231,4 @@ export function queue(client: Namespace, name: string, codec: Codec<unknown, nev
   checkNamed(client, name, arguments[3]);
   check('codec', codec, CODEC);
   return new Queue(client, name, codec);
-}
-
-/** Whether a key below `items/` belongs to the queue: `<priority>/<unique id>`. */
-function isElement({ key }: { readonly key: Uint8Array }): boolean {
-  return /^\d{5}\/[\da-f]{16}$/.test(toLatin1(key));
-}
-
-function priorityOf(id: string): number {
-  return Number(id.slice(0, 5));
 }

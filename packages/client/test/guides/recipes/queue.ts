@@ -7,7 +7,7 @@ await jobs.put({ resize: 'b.png' }, { priority: 9 });
 await jobs.put({ resize: 'a.png' }, { priority: 1 });
 
 await using session = await openSession(client);
-while ((await jobs.size()) > 0) {
+for (let left = await jobs.size(); left > 0; left--) {
   await using job = await jobs.take({ session });
   console.log(job.value.resize);
   await job.done([client.op.put(`done/${job.value.resize}`, 'yes')]);
