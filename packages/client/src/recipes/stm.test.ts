@@ -199,7 +199,7 @@ describe('a forgotten await', () => {
       client,
       async (tx) => {
         tx.put('c', '1');
-        for (const key of ['a', 'b', 'c']) strays.push((async () => tx.put(key, `${await tx.get(key)}!`))());
+        for (const key of ['a', 'b']) strays.push((async () => tx.put(key, `${await tx.get(key)}!`))());
         void Promise.allSettled(strays);
       },
       { prefetch },
@@ -215,21 +215,29 @@ describe('a forgotten await', () => {
       await tx.get('a');
       await tx.get('other');
     });
-    await expect(running).rejects.toThrow('the read of "a"');
+    await expect(running).rejects.toThrow('await it first');
     expect(await client.get('b')).toBeUndefined();
   });
 
-  it('cannot use the transaction after its function has returned or thrown', async () => {
+  it('cannot write after its function has returned or thrown', async () => {
     const ended: Tx[] = [];
     await stm(client, (tx) => void ended.push(tx));
     await expect(stm(client, (tx) => Promise.reject(ended.push(tx)))).rejects.toBe(2);
     for (const tx of ended) {
       expect(() => tx.put('a', '1')).toThrow('has ended');
       expect(() => tx.delete('a')).toThrow('has ended');
-      await expect(tx.get('a')).rejects.toThrow('has ended');
-      await expect(tx.entry('a')).rejects.toThrow('has ended');
     }
   });
+});
+
+it.each([false, true])('a function may return before its reads have ended, with a write: %s', async (writes) => {
+  const priceOf = async (tx: Tx) => tx.get(`prices/${await tx.get('product')}`);
+  const result = await stm(client, async (tx) => {
+    const [account, _stock, _price] = [tx.get('account'), tx.get('stock'), priceOf(tx)];
+    if (writes) tx.put('attempt', '1');
+    return (await account) ?? 'no such user';
+  });
+  expect([result, await client.count({ prefix: '' })]).toEqual(['no such user', Number(writes)]);
 });
 
 it('a put of a key that was read with a lease must say what becomes of the lease', async () => {

@@ -1,3 +1,4 @@
+import { nextTask } from '../adapters/clock.js';
 import {
   CALLBACK,
   check,
@@ -6,7 +7,6 @@ import {
   type Kind,
   type KindsOf,
   listOf,
-  NAME,
   oneOf,
   orInfinity,
   POSITIVE,
@@ -22,7 +22,6 @@ import type { Op } from '../txn/op.js';
 import type { LeaseRef } from '../values/ids.js';
 import { toBytes } from '../values/key.js';
 import type { KeyValue } from '../values/key-value.js';
-import { TrackedRead } from './tracked-read.js';
 import { type Turn, withTurn } from './turn.js';
 
 /**
@@ -48,7 +47,7 @@ export interface StmOptions extends RequestOptions {
 const STM_OPTIONS: KindsOf<StmOptions> = {
   ...REQUEST_OPTIONS,
   isolation: oneOf('serializable-snapshot', 'serializable', 'repeatable-reads', 'read-committed'),
-  prefetch: listOf(NAME),
+  prefetch: listOf(TEXT),
   attempts: orInfinity(POSITIVE),
 };
 const STORE: Kind = {
@@ -78,6 +77,12 @@ interface Write {
 }
 
 const AWAIT_REMEDY = 'await each read, and use for … of or Promise.all instead of forEach';
+/** Keeps `${tx.get(key)}` from being stored. */
+const NOT_AWAITED = {
+  [Symbol.toPrimitive](): never {
+    throw new EtcdError('INVALID_ARGUMENT', 'a read of tx is a promise: await it first');
+  },
+};
 
 /** Reads and writes of a transaction. Writes are sent when the function has ended. */
 export class Tx<V = string, In = V> {
@@ -89,8 +94,7 @@ export class Tx<V = string, In = V> {
   #snapshot: Promise<number> | undefined;
   readonly #reads: Map<string, Promise<KeyValue<V> | undefined>> = new Map();
   readonly #writes: Map<string, Write> = new Map();
-  /** The keys of the reads whose result the function has not received. */
-  readonly #untaken: Map<Promise<unknown>, string> = new Map();
+  readonly #runningReads: Set<Promise<unknown>> = new Set();
   #hasEnded = false;
   /** Why the writes may be only a part of what the function was meant to do. */
   #misuse: EtcdError | undefined;
@@ -108,9 +112,9 @@ export class Tx<V = string, In = V> {
   get(key: string): Promise<V | undefined> {
     // biome-ignore lint/complexity/noArguments: a parameter would make the mistake legal in TypeScript.
     const surplus: unknown = arguments[1];
-    return this.#tracked(key, async () => {
+    return this.#tracked(async () => {
       refuseSurplus(surplus, 'tx.get takes only a key');
-      this.#checkUse(key);
+      check('key', key, TEXT);
       const write = this.#writes.get(key);
       if (write === undefined) return (await this.#entry(key))?.value;
       return write.value === undefined ? undefined : this.#store.format.codec.decode(toBytes(write.value));
@@ -119,8 +123,8 @@ export class Tx<V = string, In = V> {
 
   /** A key with its revisions, without writes of this transaction. */
   entry(key: string): Promise<KeyValue<V> | undefined> {
-    return this.#tracked(key, async () => {
-      this.#checkUse(key);
+    return this.#tracked(async () => {
+      check('key', key, TEXT);
       return this.#entry(key);
     });
   }
@@ -131,7 +135,7 @@ export class Tx<V = string, In = V> {
    * @throws EtcdError `INVALID_VALUE`
    */
   put(key: string, value: In, options?: { readonly lease?: LeaseRef | 'keep' | 'none' | undefined }): void {
-    this.#checkUse(key);
+    this.#checkWrite(key);
     const { format, op } = this.#store;
     const isDeleted = this.#writes.has(key) && this.#writes.get(key)?.value === undefined;
     const omitsLease = options?.lease === undefined && !isDeleted;
@@ -142,8 +146,8 @@ export class Tx<V = string, In = V> {
   delete(key: string): void {
     // biome-ignore lint/complexity/noArguments: a parameter would make the mistake legal in TypeScript.
     refuseSurplus(arguments[1], 'tx.delete takes only a key');
-    this.#checkUse(key);
-    this.#writes.set(key, { op: this.#store.op.delete(toBytes(key)), value: undefined });
+    this.#checkWrite(key);
+    this.#writes.set(key, { op: this.#store.op.delete(key), value: undefined });
   }
 
   /** Runs the function. Afterwards the transaction can only be committed. @internal */
@@ -154,10 +158,12 @@ export class Tx<V = string, In = V> {
     } finally {
       this.#hasEnded = true;
     }
-    if (this.#untaken.size === 0) return result;
-    const [key] = this.#untaken.values();
-    const problem = `the function of stm has returned without awaiting the read of ${describe(key)}`;
-    throw new EtcdError('INVALID_ARGUMENT', `${problem}, so nothing was written: ${AWAIT_REMEDY}`);
+    // Code that still waits for a read may be about to write, as in `forEach(async …)`. That must prevent the commit.
+    while (this.#runningReads.size > 0) {
+      await Promise.allSettled(this.#runningReads);
+      await nextTask();
+    }
+    return result;
   }
 
   /**
@@ -187,11 +193,12 @@ export class Tx<V = string, In = V> {
     return { revision: result.revision, kvs, key: changed ?? [...this.#writes.keys()].find((key) => !reads.has(key)) };
   }
 
-  #checkUse(key: string): void {
+  #checkWrite(key: string): void {
     check('key', key, TEXT);
     if (!this.#hasEnded) return;
-    this.#misuse = new EtcdError('CLOSED', `tx was used after the function of stm has ended: ${AWAIT_REMEDY}`, { key });
-    throw this.#misuse;
+    const message = `${describe(key)} was written after the function of stm has ended: ${AWAIT_REMEDY}`;
+    this.#misuse = new EtcdError('INVALID_ARGUMENT', message, { key });
+    throw new EtcdError('CLOSED', message, { key });
   }
 
   #checkLeases(reads: ReadonlyMap<string, KeyValue<V> | undefined>): void {
@@ -203,11 +210,13 @@ export class Tx<V = string, In = V> {
     }
   }
 
-  #tracked<T>(key: string, start: () => Promise<T>): Promise<T> {
+  #tracked<T>(start: () => Promise<T>): Promise<T> {
     const read = start();
-    if (this.#hasEnded) return read;
-    this.#untaken.set(read, key);
-    return new TrackedRead(read, () => this.#untaken.delete(read));
+    const end = (): void => void this.#runningReads.delete(read);
+    this.#runningReads.add(read);
+    // The commit reports the error of a request that nobody awaits.
+    read.then(end, end);
+    return Object.assign(read, NOT_AWAITED);
   }
 
   #entry(key: string): Promise<KeyValue<V> | undefined> {
@@ -246,7 +255,7 @@ export class Tx<V = string, In = V> {
 
 /**
  * Runs a function as a transaction. It reads and writes as if there were no other clients, and runs again after a
- * conflict. So it must have no other effects. If it throws, or returns without awaiting a read, nothing is written.
+ * conflict. So it must have no other effects. If it throws, nothing is written.
  *
  * @example
  * await stm(client.namespace('accounts/').store({ value: json<number>() }), async (tx) => {

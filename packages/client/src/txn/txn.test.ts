@@ -13,22 +13,22 @@ afterEach(() => environment.close());
 const put = (key: string) => () => [client.op.put(key, '1')];
 const guard = () => [client.when.exists('guard')];
 
-it('a transaction is not sent without a part whose result was dropped', async () => {
-  const start = () => client.txn();
-  const mistakes: ((x: ReturnType<typeof start>) => { commit(): Promise<unknown> }[])[] = [
-    (x) => [x.if(guard), x.then(put('a'))],
-    (x) => [x.then(put('a')), x],
-    (x) => [x.then(put('a')), x.then(put('b'))],
-    (x) => [x.if(guard).else(put('a')), x.then(put('b')).else(put('c'))],
-    (x) => [x.then(put('a')), x.if(guard)].reverse(),
-  ];
-  for (const build of mistakes) {
-    const sent = build(start())[1]!;
-    await expect(sent.commit()).rejects.toMatchObject({ code: 'INVALID_ARGUMENT' });
-    await expect(sent.commit()).rejects.toThrow('returns a new transaction');
-    expect(() => client.op.txn(sent as never)).toThrow('returns a new transaction');
+it('a transaction is not sent without its first part, if that result was dropped', async () => {
+  const start = client.txn();
+  expect(() => start.if(() => [false as never])).toThrow('a condition');
+  start.if(guard);
+  for (const use of [() => start.then(put('a')), () => start.else(put('a')), () => client.op.txn(start)]) {
+    expect(use).toThrow('can be used once');
   }
-  expect(await client.count({ prefix: '' })).toBe(0);
+  await expect(start.commit()).rejects.toMatchObject({ code: 'INVALID_ARGUMENT' });
+});
+
+it('a common part stays usable after an invalid, a dropped and an overtaken transaction', async () => {
+  await client.put('guard', '1');
+  const common = client.txn().if(guard);
+  expect(() => common.if(guard).then((t) => [t.put('a', 1 as never)])).toThrow('must be a string');
+  const [_dropped, slow, fast] = ['a', 'b', 'c'].map((key) => common.then(put(key)));
+  for (const txn of [fast!, slow!, common.then(put('d'))]) expect((await txn.commit()).succeeded).toBe(true);
 });
 
 it('a common part serves several transactions, and a transaction can be sent again', async () => {

@@ -7,7 +7,6 @@ import type { Key } from '../values/key.js';
 import type { Format } from '../wire/format.js';
 import { readRevision } from '../wire/header.js';
 import { type Condition, Conditions } from './condition.js';
-import { Lineage, type Part } from './lineage.js';
 import { type Op, Ops, stepKind } from './op.js';
 
 /** The results of operations, in order. */
@@ -46,8 +45,7 @@ const STEPS = { ...listOf(stepKind('t.put(key, value)')), hint };
 
 /**
  * Builds a transaction of conditions and operations, applied in one revision. Immutable: each method returns a new
- * transaction, so a common part can be reused. `commit` sends it, and fails if an earlier result of a method was never
- * sent, because that part would be lost.
+ * transaction, so a common part can be reused. Only the empty one from `txn()` can be used just once.
  */
 export class Txn<
   V,
@@ -62,15 +60,12 @@ export class Txn<
   readonly #conditions: readonly Condition[];
   readonly #then: Then;
   readonly #else: Else;
-  readonly #lineage: Lineage;
+  /** Whether this is the empty transaction of `txn()`, and a method has returned another one. */
+  #isSpent = false;
+  readonly #isInitial: boolean;
 
-  constructor(
-    calls: CallExecutor,
-    format: Format<V, In, K>,
-    branches: Branches<Then, Else>,
-    lineage: Lineage = new Lineage(),
-  ) {
-    this.#lineage = lineage;
+  constructor(calls: CallExecutor, format: Format<V, In, K>, branches: Branches<Then, Else>, isInitial = true) {
+    this.#isInitial = isInitial;
     this.#calls = calls;
     this.#format = format;
     this.#conditions = branches.conditions;
@@ -83,7 +78,7 @@ export class Txn<
     check('conditions', conditions, CALLBACK);
     const added = conditions(new Conditions(this.#format));
     check('what `if` is given', added, CONDITIONS);
-    return this.#with('if', { conditions: [...this.#conditions, ...added], success: this.#then, failure: this.#else });
+    return this.#with({ conditions: [...this.#conditions, ...added], success: this.#then, failure: this.#else });
   }
 
   /** The steps when the conditions hold, after those given before. */
@@ -95,7 +90,7 @@ export class Txn<
     // `await` takes whatever has a `then` for a promise, and calls it with two functions.
     if (awaited.length > 0) throw new EtcdError('INVALID_ARGUMENT', 'a transaction is sent by commit(): await that');
     const added = this.#steps(steps);
-    return this.#with('then', {
+    return this.#with({
       conditions: this.#conditions,
       success: [...this.#then, ...added],
       failure: this.#else,
@@ -107,7 +102,7 @@ export class Txn<
     steps: (t: Ops<V, In, K>) => Steps,
   ): Txn<V, In, K, Then, readonly [...Else, ...Steps], HasIf> {
     const added = this.#steps(steps);
-    return this.#with('else', {
+    return this.#with({
       conditions: this.#conditions,
       success: this.#then,
       failure: [...this.#else, ...added],
@@ -122,7 +117,7 @@ export class Txn<
    */
   async commit(options?: RequestOptions): Promise<TxnResult<Then, Else, HasIf>> {
     if (options !== undefined) checkOptions(options, REQUEST_OPTIONS);
-    this.#lineage.markSent();
+    this.#checkUnspent();
     const writer = new BinaryWriter();
     this.#write(writer);
     const message = writer.finish();
@@ -133,7 +128,7 @@ export class Txn<
 
   /** As an operation of another transaction; see {@link Ops.txn}. @internal */
   toOp(): Op<TxnResult<Then, Else, HasIf>> {
-    this.#lineage.markSent();
+    this.#checkUnspent();
     return {
       // Servers treat a nested transaction as a write.
       isRead: false,
@@ -153,10 +148,19 @@ export class Txn<
   }
 
   #with<T extends readonly Op[], E extends readonly Op[], H extends boolean>(
-    part: Part,
     branches: Branches<T, E>,
   ): Txn<V, In, K, T, E, H> {
-    return new Txn(this.#calls, this.#format, branches, this.#lineage.derive(part));
+    this.#checkUnspent();
+    this.#isSpent = this.#isInitial;
+    return new Txn(this.#calls, this.#format, branches, false);
+  }
+
+  /** A program that takes the builder for mutable would send a transaction without its conditions. */
+  #checkUnspent(): void {
+    if (!this.#isSpent) return;
+    const problem = 'the result of txn() can be used once, because if, then and else return a new transaction';
+    const remedy = 'use their result, as in txn = txn.if(…), and begin each alternative with txn()';
+    throw new EtcdError('INVALID_ARGUMENT', `${problem}: ${remedy}`);
   }
 
   #write(writer: BinaryWriter): void {
