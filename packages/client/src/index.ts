@@ -58,7 +58,7 @@ export {
 } from './typed/codec.js';
 export type { JsonForm } from './typed/json-form.js';
 export type { StandardIssue, StandardResult, StandardSchema } from './typed/standard-schema.js';
-export type { Duration } from './values/duration.js';
+export type { Duration, DurationWithUnit } from './values/duration.js';
 export { type LeaseId, type LeaseRef, leaseId, type MemberId, memberId } from './values/ids.js';
 /** Keys and values. */
 export type { Key, Range, Target } from './values/key.js';

@@ -21,7 +21,7 @@ import type { Endpoint } from './endpoints/endpoint.js';
 import type { Observer } from './events/observer.js';
 import type { Credentials } from './tokens/token.js';
 import type { Transport } from './transport.js';
-import { DURATION, type Duration, INTERVAL, toMs } from './values/duration.js';
+import { DURATION, type Duration, toMs } from './values/duration.js';
 
 export type { RetryOptions };
 
@@ -103,7 +103,7 @@ export const CLIENT_OPTIONS: KindsOf<ClientOptions> = {
     accepts: (value) => METADATA.accepts(value) || CALLBACK.accepts(value),
   },
   keepalive: OBJECT,
-  autoSync: { ...INTERVAL, accepts: (value) => INTERVAL.accepts(value) && PERIOD.accepts(value) },
+  autoSync: PERIOD,
   requireLeader: FLAG,
   transport: CALLBACK,
   clock: CLOCK,

@@ -12,7 +12,6 @@ import {
   semaphore,
 } from '../src/recipes/index.js';
 import { TestEnvironment } from './support/environment.js';
-import { where } from './support/schemas.js';
 
 let environment: TestEnvironment;
 let client: Client;
@@ -78,26 +77,6 @@ it.each([
   expect(await client.count({ prefix: 'users/' })).toBe(count);
 });
 
-it('a ttl is not a timestamp', async () => {
-  const ttl = Date.UTC(2027, 0, 1) + 60_000;
-  const calls = [() => client.put('a', '1', { ttl }), () => client.lease({ ttl }), () => lock(client, 'a', { ttl })];
-  for (const call of calls) await expect(call()).rejects.toMatchObject(refusal('looks like a timestamp'));
-  await client.put('a', '1', { ttl: '36500d' });
-});
-
-it('a number in another unit is refused, with both spellings', async () => {
-  for (const ttl of [18_000, 36_000]) {
-    await expect(lock(client, 'a', { ttl })).rejects.toMatchObject(
-      refusal(`'${ttl}s' if you mean that, or '${ttl}ms'`),
-    );
-  }
-  await expect(client.put('a', '1', { ttl: 1_799_163_582 })).rejects.toMatchObject(refusal('timestamp in seconds'));
-  await expect(lock(client, 'a', { wait: Date.UTC(2027, 0) })).rejects.toMatchObject(refusal('a timestamp'));
-  const options = { check: () => true, every: 5 };
-  await expect(register(client, 'a', { address: 'a:1' }, options)).rejects.toMatchObject(refusal("or '5ms'"));
-  for (const ttl of [30_000, 90_000, 21 * 86_400_000, '36000ms'] as const) await client.put('a', '1', { ttl });
-});
-
 it('isHeld is a boolean, and guard the condition', async () => {
   const jobs = queue(client, 'jobs');
   await jobs.put('1');
@@ -127,17 +106,15 @@ it('a transaction refuses a condition that an occurrence does not have', async (
   await expect(environment.until(run)).rejects.toMatchObject(refusal('a condition'));
 });
 
-it('nested names are independent, or refused where their keys cannot be told apart', async () => {
+it('nested names are independent, unless they have the keys of a read-write lock', async () => {
   for (const name of ['jobs/high', 'jobs/items', 'jobs/', 'jobs']) {
     await lock(client, name, { wait: 0 });
     await expect(queue(client, name).take({ wait: 0 })).rejects.toMatchObject({ code: 'DEADLINE_EXCEEDED' });
     await queue(client, name).put(name);
   }
-  await readLock(client, 'db');
-  await expect(lock(client, 'db/read')).rejects.toMatchObject(refusal("client.namespace('db/') and 'read'"));
-  expect(() => election(client, 'db/write')).toThrow('writeLock');
-  await lock(client.namespace('db/'), 'write', { wait: 0 });
-  expect(await client.count({ prefix: 'db/write/' })).toBe(1);
+  await lock(client, 'db/read', { wait: 0 });
+  await election(client, 'db/write').campaign('me', { wait: 0 });
+  await expect(readLock(client, 'db', { wait: 0 })).rejects.toMatchObject({ code: 'DEADLINE_EXCEEDED' });
 });
 
 it('a semaphore keeps to the smallest limit of its holders', async () => {
@@ -150,28 +127,13 @@ it('a semaphore keeps to the smallest limit of its holders', async () => {
   await Promise.all(waiting);
 });
 
-it('a primitive default must pass its schema, unless that converts', async () => {
-  const open = (schema: ReturnType<typeof where>, value: unknown) =>
-    configuration(client, 'app', { a: { schema, default: value } });
-  const positive = where((value) => typeof value === 'number' && value > 0);
-  for (const opened of [
-    () => open(positive, 0),
-    () => open(positive, '5'),
-    () =>
-      open(
-        where((v) => v === 'on'),
-        'no',
-      ),
-  ]) {
-    await expect(opened()).rejects.toMatchObject(refusal('settings.a is rejected by its schema'));
-  }
-  const seconds = where(
-    (value) => typeof value === 'number' && value <= 60,
-    (value: number) => value * 1_000,
-  );
+it('a default is not NaN', async () => {
   await expect(configuration(client, 'app', { a: { default: Number.NaN } })).rejects.toMatchObject(refusal('NaN'));
-  await using _converted = await open(seconds, 5_000);
-  await using _unset = await open(positive, null);
+});
+
+it.each(['cat.png', 'annulled.png'])('json() refuses an error, also beside the text %s', async (file) => {
+  const error = Object.assign(new Error('lost'), { code: 'EIO' });
+  await expect(client.store({ value: json() }).put('a', { file, error })).rejects.toThrow('preserve error (Error)');
 });
 
 it('a delete whose end is undefined does not run to the last key', async () => {
@@ -187,6 +149,8 @@ it('numbers are not ordered as text', () => {
   expect(() => value.gt(9)).toThrow('update or stm');
   expect(() => value.lt(9)).toThrow('update or stm');
   value.eq(9);
+  const padded = { encode: (n: number) => `${n}`.padStart(3, '0'), decode: () => 0 };
+  for (const n of [99, 100]) client.store({ value: padded }).when.value('a').gt(n);
 });
 
 describe('an error names the mistake', () => {

@@ -2,7 +2,6 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { type Client, json } from '../src/index.js';
 import {
   barrier,
-  configuration,
   discover,
   lock,
   queue,
@@ -23,25 +22,6 @@ beforeEach(() => {
   client = environment.client();
 });
 afterEach(() => environment.close());
-
-it('a string that looks like a prefix is not watched or deleted as one key, unless it is given as bytes', async () => {
-  for (const key of ['u/', 'u/*']) {
-    expect(() => client.watch(key)).toThrow('{ prefix: "u/" }');
-    expect(() => client.op.delete(key)).toThrow('{ prefix: "u/" }');
-    await expect(client.delete(key)).rejects.toThrow('Buffer.from');
-    await client.put('u/1', '1');
-    await client.put(key, '1');
-    expect((await client.delete(Buffer.from(key))).deleted).toBe(1);
-  }
-  expect(() => client.namespace('u/').watch('')).toThrow('{ prefix: "" }');
-});
-
-it('a prefix has no wildcard, unless it is given as bytes', async () => {
-  await client.put('u/*1', '1');
-  expect(() => client.list({ prefix: 'u/*' })).toThrow('no wildcards');
-  await expect(client.delete({ prefix: 'u*' })).rejects.toThrow('no wildcards');
-  expect(await client.count({ prefix: Buffer.from('u/*') })).toBe(1);
-});
 
 it('recipes delete keys with a final slash', async () => {
   await barrier(client, 'gate/').hold();
@@ -99,29 +79,6 @@ it('the callbacks of whileLeader and withLock cannot be confused', async () => {
   });
   expect(named).toEqual([true, true, true]);
   await expect(withLock(client, 'b', (held) => (held as unknown as AbortSignal).aborted)).rejects.toThrow('{ signal }');
-});
-
-it('settings that are stored as one object are reported, until they are moved', async () => {
-  const settings = { size: { default: 1 } };
-  for (const other of ['text', '{"other":2}']) {
-    await client.put('app', other);
-    await (await configuration(client, 'app', settings)).close();
-  }
-  await client.put('app', '{"size":2}');
-  await expect(configuration(client, 'app', settings)).rejects.toThrow('such as app/size');
-  const errors: unknown[] = [];
-  await using defaults = await configuration(client, 'app', settings, { onInvalid: (error) => errors.push(error) });
-  expect([defaults.values, errors.length]).toEqual([{ size: 1 }, 1]);
-  await client.put('app/size', '2');
-  await using moved = await configuration(client, 'app', settings);
-  expect(moved.values).toEqual({ size: 2 });
-});
-
-it('an address is not made of a missing variable', async () => {
-  for (const address of ['a:undefined', 'undefined:80', 'undefined', 'http://a:NaN/x', '[object Object]:80']) {
-    await expect(register(client, 'users', { address })).rejects.toThrow('lacks its host or port');
-  }
-  for (const address of ['[::1]:80', 'null.example:80', 'unix:/run/a']) await register(client, 'users', { address });
 });
 
 it('all kinds of locks of one name exclude each other', async () => {

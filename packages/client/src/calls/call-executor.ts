@@ -243,6 +243,8 @@ export class CallExecutor {
     if (this.#closed) throw closed();
     if (signal?.aborted) throw canceled(signal);
     const timeoutMs = timeout === undefined ? this.options.timeoutMs : toMs(timeout, 'timeout');
+    // A write that is sent without any time could only end with an unknown outcome.
+    if (timeoutMs === 0) throw new EtcdError('DEADLINE_EXCEEDED', 'no time was left, so the call was not sent');
     const startedMs = clock.monotonic();
     const metadata = this.#metadata.ofCall(trace?.metadata);
     if (!method.needsNoToken) await this.#ensureToken(signal, timeoutMs);

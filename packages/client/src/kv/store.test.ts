@@ -132,19 +132,29 @@ it('a ttl can be given in days', async () => {
   expect((await environment.client().lease({ ttl: '7d' })).ttlMs).toBe(604_800_000);
 });
 
-it.each([3_600, 86_400, 2_592_000])(
-  'the ttl %i looks like seconds, and is refused with both spellings',
-  async (ttl) => {
-    const client = environment.client();
-    const spellings = new RegExp(`'${ttl}s'.*'${ttl}ms'`);
-    await expect(client.put('a', '1', { ttl })).rejects.toThrow(spellings);
-    await expect(client.lease({ ttl })).rejects.toThrow(spellings);
-    await expect(lock(client, 'a', { ttl })).rejects.toThrow(spellings);
-    expect(await client.leases.list()).toEqual([]);
-    for (const other of [`${ttl}s`, `${ttl}ms`, 1_500, 60_000, 86_400_000] as const)
-      await client.put('a', '1', { ttl: other });
-  },
-);
+it.each([17_000, 18_000])('the ttl %i lacks a unit, and is refused with both spellings', async (number) => {
+  const client = environment.client();
+  const ttl = number as never;
+  const spellings = new RegExp(`'${ttl}s'.*'${ttl}ms'`);
+  await expect(client.put('a', '1', { ttl })).rejects.toThrow(spellings);
+  await expect(client.lease({ ttl })).rejects.toThrow(spellings);
+  await expect(lock(client, 'a', { ttl })).rejects.toThrow(spellings);
+  expect(await client.leases.list()).toEqual([]);
+  for (const other of [`${number}s`, `${number}ms`] as const) await client.put('a', '1', { ttl: other });
+});
+
+it('a ttl is rounded up to whole seconds', async () => {
+  const leases = (['4001ms', '1.1h'] as const).map((ttl) => environment.client().lease({ ttl }));
+  expect((await Promise.all(leases)).map(({ ttlMs }) => ttlMs)).toEqual([5_000, 3_960_000]);
+});
+
+it.each([-3, 0, '-0.5s'] as const)('a write whose timeout is %s is not sent', async (timeout) => {
+  const client = environment.client();
+  for (const ttl of [undefined, '1m'] as const) {
+    await expect(client.put('a', '1', { timeout, ttl })).rejects.toMatchObject({ code: 'DEADLINE_EXCEEDED' });
+  }
+  expect(await client.get('a')).toBeUndefined();
+});
 
 it('a key keeps one lease, however many clients refresh its ttl', async () => {
   const open = () => environment.client().namespace('café/');
@@ -170,13 +180,14 @@ it.each([
   ['a shorter ttl', 3_000, false],
   ['a longer ttl', 20_000, false],
   ['a renewal that fails', 10_000, true],
-])('a key expires as its last write says, with %s', async (_, ttl, fails) => {
+])('a key expires as its last write says, with %s', async (_, ttlMs, fails) => {
+  const ttl = `${ttlMs}ms` as const;
   const client = environment.client();
   await client.put('a', '1', { ttl: '10s' });
   await environment.clock.advance(4_000);
   if (fails) environment.etcd.faults.answer('NoLeader', 1, { method: 'LeaseKeepAlive' });
   await client.touch('a', { ttl });
-  await environment.clock.advance(ttl - 1_000);
+  await environment.clock.advance(ttlMs - 1_000);
   expect(await client.update('a', '2', { ifModRevision: 1, ttl })).toMatchObject({
     ok: false,
     current: { value: '1' },

@@ -3,7 +3,6 @@ import { RangeRequestTag } from '@kontiki/proto/tags';
 import { CHECKED, COUNT, checkOptions, describe, type KindsOf, refuseSurplus, required } from '../arguments.js';
 import { type Method, REQUEST_OPTIONS, type RequestOptions } from '../calls/call-executor.js';
 import { EtcdError } from '../errors.js';
-import { TTL } from '../lease/lease.js';
 import { Conditions } from '../txn/condition.js';
 import {
   DELETE_OPTIONS,
@@ -18,7 +17,7 @@ import {
 } from '../txn/op.js';
 import { Txn } from '../txn/txn.js';
 import { AS, type CodecOrName, none } from '../typed/codec.js';
-import type { Duration } from '../values/duration.js';
+import { type DurationWithUnit, TTL } from '../values/duration.js';
 import { LEASE, LEASE_OR_KEEP, type LeaseRef } from '../values/ids.js';
 import { checkRange, isRange, type Key, type Range, rangeOf, type Target } from '../values/key.js';
 import type { KeyValue } from '../values/key-value.js';
@@ -55,8 +54,8 @@ export interface StorePutOptions extends PutOptions, TtlOptions {}
 
 /** Options of the writes of one key outside a transaction. */
 export interface TtlOptions extends RequestOptions {
-  /** Time after which the key is deleted, a second or more. The key gets a lease of its own. */
-  readonly ttl?: Duration | undefined;
+  /** Time after which the key is deleted, rounded up to whole seconds. The key gets a lease of its own. */
+  readonly ttl?: DurationWithUnit | undefined;
 }
 
 /** Options of `create`. */
@@ -247,7 +246,7 @@ export class Store<V, In = V, K extends Key = string> {
     options: WatchOptions<A, C> = NO_OPTIONS,
   ): Watch<KeyEvent<ValueAs<A, V>, K> | (C extends 'resync' ? ResetEvent<ValueAs<A, V>, K> : never)> {
     checkOptions(options, WATCH_OPTIONS);
-    return openWatch(this, this.format.scope.unambiguousSpan(target), options);
+    return openWatch(this, this.format.scope.span(target), options);
   }
 
   /** Reads a range and keeps a copy in memory up to date with a watch. */

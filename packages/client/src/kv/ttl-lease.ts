@@ -4,7 +4,7 @@ import { mayBeApplied } from '../error-table.js';
 import { EtcdError, isEtcdError } from '../errors.js';
 import { grantLease, leaseStatus, revokeLease } from '../lease/lease.js';
 import { renewOnce } from '../lease/renew-once.js';
-import { type Duration, toMs } from '../values/duration.js';
+import { type DurationWithUnit, toMs } from '../values/duration.js';
 import { type LeaseId, leaseId } from '../values/ids.js';
 import type { Connection } from './connection.js';
 
@@ -33,7 +33,7 @@ const WRITE_ONLY_WARNING =
  */
 export async function writeWithTtl<Result>(
   connection: Connection,
-  options: RequestOptions & { readonly ttl?: Duration | undefined },
+  options: RequestOptions & { readonly ttl?: DurationWithUnit | undefined },
   write: TtlWrite<Result>,
 ): Promise<Result> {
   const { clock, timeoutMs } = connection.calls.options;
@@ -57,7 +57,7 @@ export async function writeWithTtl<Result>(
 /** Renews the key's lease if it was granted for this key and `ttl`, has no other keys, and this client has not adopted it. */
 async function renewOwnLease<Result>(
   { calls, leases }: Connection,
-  ttl: Duration,
+  ttl: DurationWithUnit,
   { key, currentLease }: TtlWrite<Result>,
   limits: Limits,
 ): Promise<LeaseId | undefined> {
@@ -80,7 +80,7 @@ async function renewOwnLease<Result>(
 
 async function writeWithNewLease<Result>(
   { calls, leases }: Connection,
-  ttl: Duration,
+  ttl: DurationWithUnit,
   { key, send, isWritten }: TtlWrite<Result>,
   limits: Limits,
 ): Promise<Result> {
@@ -116,7 +116,7 @@ function isRejection(error: unknown): boolean {
  * process can thus tell such a lease from one of the application. Clients of 0.2.0 revoke leases with a hash of the key
  * alone, so the ids must differ from theirs.
  */
-function idFor(key: Uint8Array, ttl: Duration, nonce: bigint): LeaseId {
+function idFor(key: Uint8Array, ttl: DurationWithUnit, nonce: bigint): LeaseId {
   const prime = 0x01000193;
   let hash = Math.imul(0x811c9dc5 ^ Number(nonce) ^ Math.ceil(toMs(ttl, 'ttl') / 1_000), prime);
   for (const byte of key) hash = Math.imul(hash ^ byte, prime);

@@ -1,19 +1,20 @@
 import { rpc } from '@kontiki/proto';
 import type { AsyncClosable } from '@kontiki/std';
-import { check, checkOptions, FLAG, type Kind, type KindsOf, required } from '../arguments.js';
+import { check, checkOptions, FLAG, type KindsOf, required } from '../arguments.js';
 import { canceled } from '../async/cancellation.js';
 import { type CallExecutor, type Method, REQUEST_OPTIONS, type RequestOptions } from '../calls/call-executor.js';
 import { EtcdError, isEtcdError } from '../errors.js';
-import { type Duration, isLongDuration, toMs, unitHint } from '../values/duration.js';
+import { type DurationWithUnit, TTL, toMs } from '../values/duration.js';
 import { LEASE_ID, type LeaseId, leaseId } from '../values/ids.js';
 import { withJsonIds } from '../values/json-ids.js';
+import { REVOKE } from './abandoned-leases.js';
 import { renewOnce } from './renew-once.js';
 import type { LeaseStream, TrackedLease } from './stream.js';
 
 /** Options of a new lease. */
 export interface LeaseOptions extends RequestOptions {
-  /** Time until the lease expires without a renewal; at least one second. The server may extend it. */
-  readonly ttl: Duration;
+  /** Time until the lease expires without a renewal, rounded up to whole seconds. The server may extend it. */
+  readonly ttl: DurationWithUnit;
   /** Whether to renew the lease until it is revoked, disposed of or lost. Default true. */
   readonly keepAlive?: boolean | undefined;
   /** Default: a random id. `ALREADY_EXISTS` if it is in use. */
@@ -41,21 +42,15 @@ interface Term {
   readonly autoRenew: boolean;
 }
 
-export const TTL: Kind = {
-  description: "a second or more, as milliseconds or text with the unit ms, s, m, h or d, such as '24h'",
-  accepts: (value) => isLongDuration(value) && value !== Number.POSITIVE_INFINITY,
-  hint: unitHint,
-};
 const LEASE_OPTIONS: KindsOf<LeaseOptions> = { ...REQUEST_OPTIONS, ttl: required(TTL), keepAlive: FLAG, id: LEASE_ID };
 const STATUS_OPTIONS: KindsOf<StatusOptions> = { ...REQUEST_OPTIONS, keys: FLAG };
 
 // All are idempotent: the client chooses the id, and a lease ends only once.
 const GRANT: Method = { path: '/etcdserverpb.Lease/LeaseGrant', isRepeatable: true, isLinearizable: true };
-const REVOKE: Method = { path: '/etcdserverpb.Lease/LeaseRevoke', isRepeatable: true };
 const TIME_TO_LIVE: Method = { path: '/etcdserverpb.Lease/LeaseTimeToLive', isRepeatable: true };
 
 /** Maximum time of the revocation when a lease is disposed of. If it fails, the lease expires. */
-const DISPOSE_TIMEOUT_MS = 3_000;
+export const DISPOSE_TIMEOUT_MS = 3_000;
 
 /**
  * A lease. Keys that were put with it are deleted when it ends. It is renewed until it is disposed of. If that fails

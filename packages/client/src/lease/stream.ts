@@ -6,6 +6,7 @@ import { ReconnectingStream } from '../calls/reconnecting-stream.js';
 import { EtcdError } from '../errors.js';
 import { RenewalSchedule } from '../policy/renewal-schedule.js';
 import type { LeaseId } from '../values/ids.js';
+import { AbandonedLeases } from './abandoned-leases.js';
 
 export const KEEP_ALIVE = '/etcdserverpb.Lease/LeaseKeepAlive';
 
@@ -17,6 +18,10 @@ export interface TrackedLease {
   readonly keyNames: Set<string>;
   /** Aborts `signal` if the deadline has passed. After the event loop was blocked, the timer has not done that yet. */
   endIfExpired(): void;
+  /** Revokes the lease in the background, unless it was adopted again. For one that has ended in this client. */
+  abandon(): void;
+  /** Whether to {@link abandon} the lease if it ends while the cluster may still have it. */
+  isAbandonedWhenLost: boolean;
 }
 
 /** Follows the renewals of one lease. */
@@ -47,6 +52,7 @@ export class LeaseStream {
   readonly #schedule: RenewalSchedule<LeaseId> = new RenewalSchedule();
   readonly #tracked: Map<LeaseId, Entry> = new Map();
   readonly #stream: ReconnectingStream;
+  readonly #abandoned: AbandonedLeases;
   #closed: EtcdError | undefined;
   #timer: Timer | undefined;
   /** Time for which the timer is set. */
@@ -56,6 +62,7 @@ export class LeaseStream {
 
   constructor(calls: CallExecutor) {
     this.#clock = calls.options.clock;
+    this.#abandoned = new AbandonedLeases(calls);
     this.#stream = new ReconnectingStream(calls, KEEP_ALIVE, {
       isNeeded: () => this.#schedule.size > 0,
       opened: () => {
@@ -79,7 +86,7 @@ export class LeaseStream {
     calls.history.onChange(
       (cause) => {
         const error = new EtcdError('LEASE_LOST', cause.message, { cause });
-        for (const id of [...this.#tracked.keys()]) this.end(id, error);
+        for (const id of [...this.#tracked.keys()]) this.#lose(id, error);
       },
       { includesBumps: true },
     );
@@ -138,7 +145,12 @@ export class LeaseStream {
     const endIfExpired = (): void => {
       if (this.#schedule.isExpired(id, this.#clock.monotonic())) this.#expire(id);
     };
-    const entry: Entry = { ended, signal: ended.signal, keyNames: new Set(), endIfExpired };
+    const abandon = (): void => {
+      if (!this.#tracked.has(id)) this.#abandoned.add(id);
+    };
+    const { signal } = ended;
+    const entry: Entry = { ended, signal, keyNames: new Set(), endIfExpired, abandon, isAbandonedWhenLost: false };
+    this.#abandoned.delete(id);
     if (this.#closed === undefined) this.#tracked.set(id, entry);
     else ended.abort(this.#closed);
     return entry;
@@ -166,7 +178,14 @@ export class LeaseStream {
   }
 
   #expire(id: LeaseId): void {
-    this.end(id, new EtcdError('LEASE_LOST', 'the lease was not renewed in time', { cause: this.#failure }));
+    this.#lose(id, new EtcdError('LEASE_LOST', 'the lease was not renewed in time', { cause: this.#failure }));
+  }
+
+  /** Ends a lease that the cluster may still have. */
+  #lose(id: LeaseId, error: EtcdError): void {
+    const tracked = this.#tracked.get(id);
+    this.end(id, error);
+    if (tracked?.isAbandonedWhenLost) tracked.abandon();
   }
 
   /** Sets the timer to the earliest deadline. */

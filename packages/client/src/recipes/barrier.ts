@@ -4,11 +4,10 @@ import { EtcdError } from '../errors.js';
 import { historyChanged } from '../history/history.js';
 import type { Namespace } from '../kv/namespace.js';
 import { idOf, LEASE, type LeaseRef } from '../values/ids.js';
-import { toBytes } from '../values/key.js';
 import { waitUntilComplete } from './barrier-arrivals.js';
 import { Candidates } from './candidates.js';
 import { HeldKey } from './held-key.js';
-import { checkNamed, checkQueuedName } from './named.js';
+import { checkNamed } from './named.js';
 import { ACQUIRE_OPTIONS, type AcquireOptions, acquireInOrder, type QueuedKey } from './queued-key.js';
 import { retryUntilAnswered } from './retry-until-answered.js';
 import { WAIT_OPTIONS, type WaitOptions, withWaitLimit } from './wait-limit.js';
@@ -40,7 +39,7 @@ export class Barrier {
 
   /** Deletes the key. Idempotent. */
   async release(options?: RequestOptions): Promise<void> {
-    await this.#space.delete(toBytes(this.name), options);
+    await this.#space.delete(this.name, options);
   }
 
   /** Resolves when the key does not exist. @throws EtcdError `DEADLINE_EXCEEDED` after `wait` */
@@ -126,7 +125,7 @@ export async function doubleBarrier(
   options: DoubleBarrierOptions,
 ): Promise<BarrierParticipant> {
   // biome-ignore lint/complexity/noArguments: a parameter would make the mistake legal in TypeScript.
-  checkQueuedName(client, name, arguments[3]);
+  checkNamed(client, name, arguments[3]);
   checkOptions<DoubleBarrierOptions>(options, { ...ACQUIRE_OPTIONS, parties: required(POSITIVE) });
   const { parties, ...acquire } = options;
   return new BarrierParticipant(

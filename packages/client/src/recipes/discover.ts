@@ -1,9 +1,8 @@
 import { checkOptions, FLAG } from '../arguments.js';
 import { REQUEST_OPTIONS, type RequestOptions } from '../calls/call-executor.js';
-import { EtcdError } from '../errors.js';
 import type { Namespace } from '../kv/namespace.js';
 import { openReplica } from '../kv/open-replica.js';
-import { InvalidEntry, type KeyValue } from '../values/key-value.js';
+import { isInvalidEntry, type KeyValue } from '../values/key-value.js';
 import type { RangeCache } from '../watch/range-cache.js';
 import { type Instance, instances } from './instance.js';
 import { checkNamed } from './named.js';
@@ -21,10 +20,6 @@ export async function discover(
 ): Promise<RangeCache<Instance>> {
   checkNamed(client, service);
   checkOptions(options, { ...REQUEST_OPTIONS, recover: FLAG });
-  if (service.endsWith('/')) {
-    const remedy = 'remove it. The instances that were registered with the slash are listed too';
-    throw new EtcdError('INVALID_ARGUMENT', `the service ${JSON.stringify(service)} has a final slash: ${remedy}`);
-  }
   // A key that is no instance never ends the list.
   const onInvalid = options.recover === false ? 'skip' : 'throw';
   const listed = client.namespace(`${service}/`).store({ value: instances, onInvalid });
@@ -33,8 +28,9 @@ export async function discover(
 
 /** Another service may have the name of this one and a slash as its prefix. Addresses may contain slashes, too. */
 function isOfService(kv: KeyValue<Instance>): boolean {
-  if (kv instanceof InvalidEntry) return typeof kv.key === 'string' && !kv.key.includes('/');
-  const { key, value } = kv;
+  if (isInvalidEntry(kv)) return typeof kv.key === 'string' && !kv.key.includes('/');
+  const { key } = kv;
+  const address = kv.value.address.toWellFormed();
   // The last is an instance that was registered with a final slash in the name of the service.
-  return !key.includes('/') || key === value.address || key === `/${value.address}`;
+  return !key.includes('/') || key === address || key === `/${address}`;
 }

@@ -9,7 +9,7 @@ import { toBytes } from '../values/key.js';
 import type { KeyValue } from '../values/key-value.js';
 import { Candidates } from './candidates.js';
 import { HeldKey } from './held-key.js';
-import { checkQueuedName } from './named.js';
+import { checkNamed } from './named.js';
 import { type AcquireOptions, acquireInOrder, type QueuedKey } from './queued-key.js';
 import { retryUntilAnswered } from './retry-until-answered.js';
 import { SESSION, type Session } from './session.js';
@@ -158,7 +158,7 @@ export class Election {
 /** Returns the election with this name, without a request. */
 export function election(client: Namespace, name: string): Election {
   // biome-ignore lint/complexity/noArguments: a parameter would make the mistake legal in TypeScript.
-  checkQueuedName(client, name, arguments[2]);
+  checkNamed(client, name, arguments[2]);
   return new Election(client, name);
 }
 

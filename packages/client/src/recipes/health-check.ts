@@ -33,7 +33,7 @@ export async function repeatCheck(
     warnOnce('KONTIKI_CHECK_FAILED', `the check of ${subject} ${problem}, ${effect}. ${remedy}`);
   };
   const onThrown = (error: unknown): void => {
-    const reason = error instanceof Error ? error.message : describe(error);
+    const reason = Error.isError(error) ? error.message : describe(error);
     warn(`has thrown (${reason})`, 'To fail without this warning, return false');
   };
   const onEmpty = (result: unknown): void => warn(`has returned ${describe(result)}`, 'Return true or false');
@@ -73,7 +73,7 @@ async function isPassing(
   try {
     const result = await check();
     // As from `.catch((error) => error)`.
-    if (result instanceof Error) throw result;
+    if (Error.isError(result)) throw result;
     if (typeof result === 'function') throw new Error('its result is a function, which it has not called');
     // A check without a result fails by throwing. `ok` is that of a `Response`.
     if (result === undefined || result) return !(isObject(result) && result['ok'] === false);

@@ -19,8 +19,6 @@ describe('a registry', () => {
     const kv = await client.get('api/10.0.0.1:80', { as: 'json' });
     expect(kv?.value).toEqual({ Op: 0, Addr: '10.0.0.1:80', Metadata: { zone: 'eu' } });
     await environment.client().leases.revoke(kv!.lease!);
-    await environment.clock.advance(0);
-    expect(api.size).toBe(0);
     await environment.clock.advance(15_000);
     expect([...api.values()].map(({ value }) => value)).toEqual([{ address: '10.0.0.1:80', metadata: { zone: 'eu' } }]);
     await listed.close();

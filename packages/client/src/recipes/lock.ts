@@ -2,7 +2,7 @@ import { CALLBACK, check } from '../arguments.js';
 import type { Namespace } from '../kv/namespace.js';
 import { ALL_LOCKS, Candidates } from './candidates.js';
 import { HeldKey } from './held-key.js';
-import { checkQueuedName } from './named.js';
+import { checkNamed } from './named.js';
 import { type AcquireOptions, acquireInOrder } from './queued-key.js';
 import { permitsValue } from './wait-strategy.js';
 
@@ -27,7 +27,7 @@ export class Lock extends HeldKey {
  */
 export async function lock(client: Namespace, name: string, options: AcquireOptions = {}): Promise<Lock> {
   // biome-ignore lint/complexity/noArguments: a parameter would make the mistake legal in TypeScript.
-  checkQueuedName(client, name, arguments[3]);
+  checkNamed(client, name, arguments[3]);
   const blockers = new Candidates(client, name, ALL_LOCKS);
   // The value makes a semaphore of this name wait.
   return new Lock(await acquireInOrder(client, { name, value: permitsValue(1), blockers }, options));

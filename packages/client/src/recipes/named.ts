@@ -1,5 +1,4 @@
 import { check, refuseSurplus, TEXT } from '../arguments.js';
-import { EtcdError } from '../errors.js';
 import { NAMESPACE, type Namespace } from '../kv/namespace.js';
 
 /**
@@ -15,17 +14,4 @@ export function checkNamed(client: Namespace, name: string, surplus?: unknown): 
     surplus,
     'this recipe has no such argument. Pass it to the method that waits, or with the other options',
   );
-}
-
-/**
- * Like {@link checkNamed}, for a recipe whose keys are `<name>/<lease id>`. Below `<name>/read` and `<name>/write`, they
- * could not be told from those of a read-write lock.
- */
-export function checkQueuedName(client: Namespace, name: string, surplus?: unknown): void {
-  checkNamed(client, name, surplus);
-  const [, parent, kind] = /^(.*)\/(read|write)$/s.exec(name) ?? [];
-  if (kind === undefined) return;
-  const problem = `the name ${name} has the keys of ${kind}Lock(client, '${parent}')`;
-  const remedy = `choose another name, or pass client.namespace('${parent}/') and '${kind}' to keep these keys`;
-  throw new EtcdError('INVALID_ARGUMENT', `${problem}: ${remedy}`);
 }

@@ -5,7 +5,7 @@ import { isTransient, mayBeApplied, needsOperator } from '../error-table.js';
 import { EtcdError, isEtcdError } from '../errors.js';
 import type { Namespace } from '../kv/namespace.js';
 import type { Condition } from '../txn/condition.js';
-import { DURATION } from '../values/duration.js';
+import { TTL } from '../values/duration.js';
 import { Candidates } from './candidates.js';
 import { deleteLatePuts, deleteUncertainPut } from './delete-late-puts.js';
 import { keyGone, whenGone } from './own-key.js';
@@ -17,7 +17,7 @@ import { type WaitStrategy, waitUntilOldest } from './wait-strategy.js';
 /** Options of `lock`, `campaign` and others: the session or TTL of the key, and how long to wait. */
 export type AcquireOptions = SessionOrTtl & WaitOptions;
 
-export const ACQUIRE_OPTIONS: KindsOf<AcquireOptions> = { ...WAIT_OPTIONS, session: SESSION, ttl: DURATION };
+export const ACQUIRE_OPTIONS: KindsOf<AcquireOptions> = { ...WAIT_OPTIONS, session: SESSION, ttl: TTL };
 
 /** Keys that wait for the same thing, ordered by their create revisions. */
 export interface WaitQueue {

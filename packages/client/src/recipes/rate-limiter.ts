@@ -1,8 +1,7 @@
 import { checkOptions, type Kind, type KindsOf, POSITIVE, required } from '../arguments.js';
 import { LinkedAbortController } from '../async/linked-abort-controller.js';
 import type { Namespace } from '../kv/namespace.js';
-import { type Duration, isLongDuration, toMs, unitHint } from '../values/duration.js';
-import { toBytes } from '../values/key.js';
+import { type DurationWithUnit, MAX_TTL_MS, toMs, withUnit } from '../values/duration.js';
 import { checkNamed } from './named.js';
 import { retryUntilAnswered } from './retry-until-answered.js';
 import { type Turn, withTurn } from './turn.js';
@@ -15,14 +14,10 @@ export interface RateLimit {
   /** Maximum number of permits per time window. */
   readonly limit: number;
   /** Length of the time window, in whole seconds. */
-  readonly per: Duration;
+  readonly per: DurationWithUnit;
 }
 
-const SECONDS: Kind = {
-  description: "whole seconds, as milliseconds or text such as '15s'",
-  accepts: (value) => isLongDuration(value) && toMs(value as Duration, 'per') % 1_000 === 0,
-  hint: unitHint,
-};
+const SECONDS: Kind = withUnit('from 1 to 9e9 whole seconds', (ms) => ms % 1_000 === 0 && ms <= MAX_TTL_MS);
 const RATE: KindsOf<RateLimit> = { limit: required(POSITIVE), per: required(SECONDS) };
 
 /**
@@ -82,7 +77,7 @@ export class RateLimiter {
           const end = space
             .txn()
             .if((t) => [t.mod(name).eq(kv.modRevision)])
-            .then((t) => [t.delete(toBytes(name))]);
+            .then((t) => [t.delete(name)]);
           // A repetition has no effect.
           await retryUntilAnswered(calls, signal, () => end.commit({ signal }));
         } else {

@@ -15,11 +15,15 @@ import { Outage } from '../calls/outage.js';
 import { isRepairable, isTransient } from '../error-table.js';
 import { EtcdError, isEtcdError } from '../errors.js';
 import type { Namespace } from '../kv/namespace.js';
+import type { Store } from '../kv/store.js';
+import { leaseStatus } from '../lease/lease.js';
 import type { Op } from '../txn/op.js';
-import { DURATION, type Duration, INTERVAL, toMs } from '../values/duration.js';
+import { DURATION, type Duration, type DurationWithUnit, TTL, toMs } from '../values/duration.js';
+import type { LeaseId } from '../values/ids.js';
 import { toBytes } from '../values/key.js';
+import { followState } from './follow-state.js';
 import { repeatCheck } from './health-check.js';
-import { type Instance, instances } from './instance.js';
+import { type Instance, instances, type Listing, listings } from './instance.js';
 import { checkNamed } from './named.js';
 import { followKey } from './own-key.js';
 import { retryUntilAnswered } from './retry-until-answered.js';
@@ -28,22 +32,25 @@ import { openSession, type Session } from './session.js';
 /** Options of {@link register}. */
 export interface RegisterOptions {
   /** Time until an instance that has crashed is removed. Default 15 s. */
-  readonly ttl?: Duration | undefined;
+  readonly ttl?: DurationWithUnit | undefined;
   /** Health check. It fails if it throws, or returns `false`, `null`, 0, `''` or a `Response` that is not `ok`. */
   readonly check?: (() => unknown) | undefined;
   /** Interval of the health check. Default 5 s. */
   readonly every?: Duration | undefined;
 }
 
-const REGISTER_OPTIONS: KindsOf<RegisterOptions> = { ttl: DURATION, check: CALLBACK, every: INTERVAL };
+const REGISTER_OPTIONS: KindsOf<RegisterOptions> = { ttl: TTL, check: CALLBACK, every: DURATION };
 /** Limits the writes if another program keeps deleting or replacing the key. */
 const RELIST_DELAY_MS = 100;
+/** How long a worker that leaves waits for another one to take the key. */
+const HANDOVER_MS = 1_000;
 
 /**
  * Keeps an instance listed while it is healthy. If a lease is lost, it is replaced.
  *
- * Workers with the same address share one key, which belongs to the one whose lease it has. Each session replaces the
- * key once, because it may be left by a crashed process. After that, it only creates an absent key or deletes its own.
+ * Workers with the same address share one key, which belongs to the one whose lease it has, and names the others as
+ * standbys. A healthy worker that it does not name replaces it, because it may be left by a crashed process. Before a
+ * worker removes its key, it lets a standby take it over.
  * A key without a lease, or with a value that is not this instance, belongs to no worker, so each treats it as its own.
  */
 export class Registration implements AsyncClosable {
@@ -54,8 +61,11 @@ export class Registration implements AsyncClosable {
   readonly #end: LinkedAbortController = new LinkedAbortController();
   readonly #running: Promise<void>;
   readonly #key: string;
+  readonly #keys: Store<Listing | undefined, Listing>;
   /** The session that has last found the instance listed. */
   #listedIn: Session | undefined;
+  /** Of the key, while it may belong to this worker. */
+  #standbys: readonly LeaseId[] = [];
   /** `undefined` until the first check has ended. */
   #isHealthy: boolean | undefined;
   /** Lets the session compare the key with the health again. */
@@ -74,6 +84,7 @@ export class Registration implements AsyncClosable {
     this.#instance = instance;
     this.#options = options;
     this.#key = `${service}/${instance.address}`;
+    this.#keys = space.store<Listing | undefined, Listing>({ value: listings, onInvalid: () => undefined });
     this.#running = this.#run(onSettled)
       .catch(onSettled)
       .finally(() => this.#end.abort(undefined));
@@ -137,18 +148,56 @@ export class Registration implements AsyncClosable {
     } finally {
       this.#listedIn = undefined;
       sessionSignal.abort(undefined);
+      if (end.aborted) await this.#handOver(session);
     }
+  }
+
+  /** Lets a standby take the key, if it belongs to this session. Never throws. */
+  async #handOver({ lease, signal: lost }: Session): Promise<void> {
+    if (this.#standbys.length === 0) return;
+    const [key, keys] = [this.#key, this.#keys];
+    const limit = new LinkedAbortController(lost);
+    const { signal } = limit;
+    const timer = this.#space.connection.calls.options.clock.after(HANDOVER_MS, () => limit.abort(undefined));
+    try {
+      const standbys = await this.#unexpired(this.#standbys, signal);
+      if (standbys.length === 0) return;
+      const { succeeded, revision } = await keys
+        .txn()
+        .if((t) => [t.lease(key).eq(lease.id)])
+        .then((t) => [t.put(key, { ...this.#instance, standbys, isLeaving: true }, { lease })])
+        .commit({ signal });
+      if (!succeeded) return;
+      for await (const event of followState(keys, key, { from: revision + 1, as: 'none', signal })) {
+        if (event.type !== 'reset' || event.kvs[0]?.modRevision !== revision) return;
+      }
+    } catch {
+      // Without a successor in time, the key is removed, and a standby creates it again.
+    } finally {
+      timer.cancel();
+      limit.unlink();
+    }
+  }
+
+  /** The leases that are not known to have ended. */
+  async #unexpired(leases: readonly LeaseId[], signal: AbortSignal): Promise<readonly LeaseId[]> {
+    const { calls } = this.#space.connection;
+    const mayRun = (id: LeaseId): Promise<boolean> =>
+      leaseStatus(calls, id, { signal }).then(Boolean, (error: unknown) => !isEtcdError(error, 'LEASE_NOT_FOUND'));
+    const results = await Promise.all(leases.map(mayRun));
+    return leases.filter((_, at) => results[at]);
   }
 
   /** Lists the instance while it is healthy, until the signal aborts. */
   async #runSession(session: Session, signal: AbortSignal, onSettled: () => void): Promise<void> {
     const { calls } = this.#space.connection;
-    const key = this.#key;
-    const keys = this.#space.store<Instance | undefined, Instance>({ value: instances, onInvalid: () => undefined });
+    const [key, keys] = [this.#key, this.#keys];
     const read = () => keys.list({ start: key, end: `${key}\0`, signal }).all();
     const onChange = (): void => this.#wake();
     let isFollowing = false;
     let hasWritten = false;
+    let relistedMs = Number.NEGATIVE_INFINITY;
+    let hasHandedOver = false;
     for (;;) {
       const changed = new Promise<void>((resolve) => {
         this.#wake = resolve;
@@ -161,23 +210,40 @@ export class Registration implements AsyncClosable {
       const isOwn = kv?.lease === session.lease.id;
       const lacksLease = kv !== undefined && kv.lease === undefined;
       const isValid = kv?.value?.address === this.#instance.address;
-      const wasDeleted = isHealthy && kv === undefined && this.#listedIn !== undefined;
+      const workers = kv?.lease !== undefined && isValid ? [kv.lease, ...(kv.value?.standbys ?? [])] : [];
+      const others = workers.filter((id) => id !== session.lease.id);
+      this.#standbys = isOwn ? others : [];
       hasWritten ||= isOwn;
+      const wasDeleted = isHealthy && kv === undefined && this.#listedIn !== undefined;
       this.#listedIn = isValid && (isHealthy || isOwn) ? session : undefined;
-      const wasReplaced = kv !== undefined && !isValid;
+      hasHandedOver &&= isOwn && !isHealthy;
+      if (isOwn && !isHealthy && !hasHandedOver) {
+        await this.#handOver(session);
+        hasHandedOver = true;
+        continue;
+      }
       const needsRepair: boolean = isHealthy
-        ? hasWritten && (lacksLease || wasReplaced)
+        ? hasWritten && kv !== undefined && (lacksLease || !isValid)
         : lacksLease && isHealthy === false;
-      if (needsRepair || (isHealthy ? kv === undefined || !hasWritten : isOwn)) {
-        if (wasDeleted) await calls.sleep(RELIST_DELAY_MS, signal);
+      const mustTakeOver = !workers.includes(session.lease.id) || kv?.value?.isLeaving === true;
+      if (needsRepair || (isHealthy ? mustTakeOver : isOwn)) {
+        if (wasDeleted) {
+          const waitMs = relistedMs + RELIST_DELAY_MS - calls.options.clock.monotonic();
+          if (waitMs > 0) await calls.sleep(waitMs, signal);
+          relistedMs = calls.options.clock.monotonic();
+        }
         const { lease } = session;
+        const standbys = isHealthy ? await this.#unexpired(others, signal) : [];
+        this.#standbys = standbys;
         const put = (): Op =>
-          needsRepair && isValid ? keys.op.touch(key, { lease }) : keys.op.put(key, this.#instance, { lease });
+          needsRepair && isValid
+            ? keys.op.touch(key, { lease })
+            : keys.op.put(key, { ...this.#instance, standbys }, { lease });
         // Requires the revision that was read, so that a late attempt cannot replace or delete another worker's key.
         const change = this.#space
           .txn()
           .if(() => [keys.when.mod(key).eq(kv?.modRevision ?? 0)])
-          .then(() => [isHealthy ? put() : keys.op.delete(toBytes(key))]);
+          .then(() => [isHealthy ? put() : keys.op.delete(key)]);
         const { succeeded } = await retryUntilAnswered(calls, signal, () => change.commit({ signal }));
         hasWritten ||= succeeded;
         if (!isHealthy) this.#listedIn = undefined;
@@ -227,9 +293,6 @@ export async function register(
   return registration!;
 }
 
-/** What a template makes of a host or port that is not set. */
-const MISSING_PART = /(?:^|\/\/)(?:undefined|null)(?:[:/]|$)|:(?:undefined|null|NaN)(?:\/|$)|\[object \w+\]/;
-
 function checkInstance(instance: Instance): void {
   for (const name of Object.keys(REGISTER_OPTIONS)) {
     if (!isObject(instance) || instance[name] === undefined) continue;
@@ -237,7 +300,4 @@ function checkInstance(instance: Instance): void {
     throw unknownOption(`instance.${name}`, remedy);
   }
   checkOptions<Instance>(instance, { address: required(NAME), metadata: CHECKED }, 'instance');
-  if (!MISSING_PART.test(instance.address)) return;
-  const problem = `instance.address ${JSON.stringify(instance.address)} lacks its host or port`;
-  throw new EtcdError('INVALID_ARGUMENT', `${problem}: set the variable that it is made of`);
 }

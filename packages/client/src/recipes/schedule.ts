@@ -4,7 +4,7 @@ import { canceled } from '../async/cancellation.js';
 import { EtcdError } from '../errors.js';
 import type { Namespace } from '../kv/namespace.js';
 import type { Condition } from '../txn/condition.js';
-import { type Duration, isLongDuration, toMs, unitHint } from '../values/duration.js';
+import { type DurationWithUnit, toMs, withUnit } from '../values/duration.js';
 import type { KeyValue } from '../values/key-value.js';
 import { checkNamed } from './named.js';
 import { retryUntilAnswered } from './retry-until-answered.js';
@@ -29,8 +29,8 @@ export interface Occurrence {
 
 /** Options of {@link schedule}. */
 export interface ScheduleOptions {
-  /** How long after its time an occurrence may be claimed, a second or more. Default one minute. */
-  readonly maxDelay?: Duration | undefined;
+  /** How long after its time an occurrence may be claimed. Default one minute. */
+  readonly maxDelay?: DurationWithUnit | undefined;
   /** Ends the schedule with `CANCELED`, after a running task has ended. */
   readonly signal?: AbortSignal | undefined;
 }
@@ -39,12 +39,7 @@ const TIMETABLE: Kind = {
   description: "an object with nextRun(after), such as new Cron('0 3 * * *') of the package croner",
   accepts: (value) => isObject(value) && typeof value['nextRun'] === 'function',
 };
-const DELAY: Kind = {
-  description: "a second or more, as milliseconds or text with the unit ms, s, m, h or d, such as '24h'",
-  accepts: isLongDuration,
-  hint: unitHint,
-};
-const OPTIONS: KindsOf<ScheduleOptions> = { maxDelay: DELAY, signal: SIGNAL };
+const OPTIONS: KindsOf<ScheduleOptions> = { maxDelay: withUnit('longer than 0'), signal: SIGNAL };
 /** Timers do not follow the wall clock when it is set, so it is read at least this often. */
 const MAX_SLEEP_MS = 60_000;
 /** A claim that is further in the future shows a wrong clock, but not whose. */

@@ -2,7 +2,7 @@ import { checkOptions, POSITIVE, required } from '../arguments.js';
 import type { Namespace } from '../kv/namespace.js';
 import { ALL_LOCKS, Candidates } from './candidates.js';
 import { Lock } from './lock.js';
-import { checkQueuedName } from './named.js';
+import { checkNamed } from './named.js';
 import { ACQUIRE_OPTIONS, type AcquireOptions, acquireInOrder } from './queued-key.js';
 import { permitsValue, waitUntilAmongOldest } from './wait-strategy.js';
 
@@ -20,7 +20,7 @@ export type SemaphoreOptions = AcquireOptions & {
  */
 export async function semaphore(client: Namespace, name: string, options: SemaphoreOptions): Promise<Lock> {
   // biome-ignore lint/complexity/noArguments: a parameter would make the mistake legal in TypeScript.
-  checkQueuedName(client, name, arguments[3]);
+  checkNamed(client, name, arguments[3]);
   checkOptions<SemaphoreOptions>(options, { ...ACQUIRE_OPTIONS, permits: required(POSITIVE) });
   const { permits, ...acquire } = options;
   return new Lock(

@@ -4,12 +4,12 @@ import { LinkedAbortController } from '../async/linked-abort-controller.js';
 import { REQUEST_OPTIONS, type RequestOptions } from '../calls/call-executor.js';
 import { EtcdError } from '../errors.js';
 import { NAMESPACE, type Namespace } from '../kv/namespace.js';
-import type { Lease } from '../lease/lease.js';
-import { DURATION, type Duration } from '../values/duration.js';
+import { DISPOSE_TIMEOUT_MS, type Lease } from '../lease/lease.js';
+import { type DurationWithUnit, TTL } from '../values/duration.js';
 import { candidateKey } from './candidates.js';
 
 /** Default time until the keys of a crashed process are released. */
-const TTL: Duration = '15s';
+const DEFAULT_TTL = '15s';
 
 /** Options of a session. */
 export interface SessionOptions extends RequestOptions {
@@ -17,12 +17,12 @@ export interface SessionOptions extends RequestOptions {
    * Time until the session of a crashed process ends. Default 15 s. A short one releases its keys earlier, but
    * tolerates only short connection failures.
    */
-  readonly ttl?: Duration | undefined;
+  readonly ttl?: DurationWithUnit | undefined;
 }
 
 /** A shared session, or the TTL of a new one. */
 export type SessionOrTtl =
-  | { readonly session?: undefined; readonly ttl?: Duration | undefined }
+  | { readonly session?: undefined; readonly ttl?: DurationWithUnit | undefined }
   | { readonly session: Session; readonly ttl?: undefined };
 
 /**
@@ -32,6 +32,7 @@ export type SessionOrTtl =
 export class Session implements AsyncClosable {
   readonly lease: Lease;
   readonly #end: LinkedAbortController;
+  #isClosed = false;
 
   constructor(lease: Lease) {
     this.lease = lease;
@@ -46,11 +47,14 @@ export class Session implements AsyncClosable {
     return this.#end.signal;
   }
 
-  /** Releases everything. Never throws, and takes at most 3 s: without a server, the lease expires. Idempotent. */
+  /** Releases everything. Never throws, and takes at most 3 s; then it continues in the background. Idempotent. */
   async close(): Promise<void> {
-    if (this.#end.signal.aborted) return;
+    if (this.#isClosed) return;
+    this.#isClosed = true;
+    const { lease } = this;
+    if (this.#end.signal.aborted) return lease.tracked.isAbandonedWhenLost ? undefined : lease.tracked.abandon();
     this.#end.abort(new EtcdError('CLOSED', 'the session is closed'));
-    await this.lease[Symbol.asyncDispose]();
+    await lease.revoke({ timeout: DISPOSE_TIMEOUT_MS }).catch(lease.tracked.abandon);
   }
 
   /** Like {@link close}. */
@@ -81,7 +85,7 @@ export const SESSION: Kind = {
   description: 'a session, as openSession() returns it',
   accepts: (value) => isObject(value) && 'reserveKeyName' in value,
 };
-const SESSION_OPTIONS: KindsOf<SessionOptions> = { ...REQUEST_OPTIONS, ttl: DURATION };
+const SESSION_OPTIONS: KindsOf<SessionOptions> = { ...REQUEST_OPTIONS, ttl: TTL };
 /** An id is not sufficient: the client must renew the lease. */
 const TRACKED: Kind = {
   description: 'a lease, as client.lease() and client.leases.adopt() return it',
@@ -105,5 +109,8 @@ export async function openSession(client: Namespace, options: SessionOptions | L
     return new Session(options);
   }
   checkOptions(options, SESSION_OPTIONS);
-  return new Session(await client.lease({ ...options, ttl: options.ttl ?? TTL }));
+  const lease = await client.lease({ ...options, ttl: options.ttl ?? DEFAULT_TTL });
+  // Only here, because the caller's own lease may have keys that must last until it expires.
+  lease.tracked.isAbandonedWhenLost = true;
+  return new Session(lease);
 }

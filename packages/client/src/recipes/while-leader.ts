@@ -4,7 +4,7 @@ import { LinkedAbortController } from '../async/linked-abort-controller.js';
 import { Outage } from '../calls/outage.js';
 import { type EtcdError, isEtcdError } from '../errors.js';
 import type { Namespace } from '../kv/namespace.js';
-import { DURATION, type Duration } from '../values/duration.js';
+import { type DurationWithUnit, TTL } from '../values/duration.js';
 import { election, type Leadership } from './election.js';
 import { checkNamed } from './named.js';
 import { retryUntilAnswered } from './retry-until-answered.js';
@@ -14,12 +14,12 @@ export interface WhileLeaderOptions {
   /** The value that observers of the election receive. */
   readonly value?: string | undefined;
   /** Time until another process continues after a crash. Default 15 s. */
-  readonly ttl?: Duration | undefined;
+  readonly ttl?: DurationWithUnit | undefined;
   /** Ends the election with `CANCELED`, after the task has ended. */
   readonly signal?: AbortSignal | undefined;
 }
 
-const OPTIONS: KindsOf<WhileLeaderOptions> = { value: TEXT, ttl: DURATION, signal: SIGNAL };
+const OPTIONS: KindsOf<WhileLeaderOptions> = { value: TEXT, ttl: TTL, signal: SIGNAL };
 
 /**
  * Runs a task in one of many processes, the leader. If the leader loses its lease, the signal of the task aborts, and

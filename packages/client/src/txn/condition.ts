@@ -1,10 +1,10 @@
 import { type BinaryWriter, rpc } from '@kontiki/proto';
 import { CompareTag } from '@kontiki/proto/tags';
-import { equals } from '@kontiki/std';
 import { COUNT, check } from '../arguments.js';
 import { EtcdError } from '../errors.js';
+import type { Codec } from '../typed/codec.js';
 import { LEASE_ID } from '../values/ids.js';
-import { isRange, type Key, type Target, toBytes } from '../values/key.js';
+import { isRange, type Key, type Target } from '../values/key.js';
 import type { Format } from '../wire/format.js';
 
 /** A condition of a transaction. */
@@ -84,7 +84,7 @@ export class Conditions<In, K extends Key> {
   value(target: Target): Comparable<In> {
     return this.#compare(target, Targets.VALUE, (value, result) => {
       const encoded = this.#format.encode(isRange(target) ? '' : target, value);
-      if (result === Results.GREATER || result === Results.LESS) refuseDigits(value, encoded);
+      if (result === Results.GREATER || result === Results.LESS) refuseJsonNumber(value, this.#format.codec);
       return (writer) =>
         typeof encoded === 'string'
           ? writer.tag(CompareTag.value).string(encoded)
@@ -127,9 +127,8 @@ export class Conditions<In, K extends Key> {
 }
 
 /** Servers compare bytes, so 10 would be less than 9. */
-function refuseDigits(value: unknown, encoded: string | Uint8Array): void {
-  if (typeof value !== 'number' && typeof value !== 'bigint') return;
-  if (!equals(toBytes(encoded), toBytes(String(value)))) return;
+function refuseJsonNumber(value: unknown, { isJson }: Codec<unknown, never>): void {
+  if (!isJson || typeof value !== 'number') return;
   const remedy = 'read the key, compare its value, and write with update or stm';
   throw new EtcdError('INVALID_ARGUMENT', `gt and lt compare a value as text, not as a number: ${remedy}`);
 }

@@ -10,6 +10,8 @@ export interface Codec<Out, In = Out> {
   encode(value: In): Uint8Array | string;
   /** `bytes` is a view of a larger message: copy what you keep. Throws if the bytes are invalid. */
   decode(bytes: Uint8Array): Out;
+  /** @internal */
+  readonly isJson?: true;
 }
 
 /** Rejects invalid UTF-8, and keeps a byte order mark. */
@@ -56,11 +58,12 @@ export function json<T = unknown>(): Codec<T>;
 export function json(schema?: StandardSchema): Codec<unknown> {
   if (schema !== undefined) check('schema', schema, SCHEMA);
   return {
+    isJson: true,
     encode(value) {
       if (isKeyValue(value)) throw new TypeError(KEY_VALUE);
       if (schema !== undefined) validate(schema, value);
       const encoded = stringify(value);
-      checkPreserved(value, encoded);
+      checkPreserved(value);
       if (schema !== undefined) checkReadable(schema, value, encoded);
       return encoded;
     },

@@ -9,15 +9,13 @@ export interface JsonLoss {
 const V8_TYPES = /^(?:Date|Set|Map|RegExp|Buffer|\w+Array|bigint|NaN|-?Infinity)$/;
 const V8_CODEC = '{ encode: v8.serialize, decode: (bytes) => v8.deserialize(Buffer.from(bytes)) }';
 
-/** What the destroyed types leave in the JSON text. A value without any of it needs no search. */
-const TRACES = ['null', '{}', '0":', 'Buffer'];
 const CONTENT_IS_LOST = /^\[object (?:(?:Weak)?(?:Set|Map)|(?:Shared)?ArrayBuffer|RegExp|Promise|Error|Blob)\]$/;
 /** Other built-in objects, such as iterators, have content that is in none of their properties. */
 const MAY_BE_EMPTY = /^\[object (?:Object|Number|String|Boolean)\]$/;
 
 /** @throws TypeError if the content of a part of the value cannot be recovered from its JSON text */
-export function checkPreserved(value: unknown, encoded: string): void {
-  const found = TRACES.some((trace) => encoded.includes(trace)) ? destroyedPart(value) : undefined;
+export function checkPreserved(value: unknown): void {
+  const found = destroyedPart(value);
   if (found === undefined) return;
   throw new TypeError(explainLoss({ field: found.path.join('.') || 'the value', type: found.type }));
 }
@@ -36,7 +34,7 @@ function destroyedPart(value: unknown, isConverted = false): { path: string[]; t
   const isLost =
     tag !== undefined && (CONTENT_IS_LOST.test(tag) || (!MAY_BE_EMPTY.test(tag) && Object.keys(value).length === 0));
   if (isLost) return { path: [], type: tag.slice('[object '.length, -1) };
-  // By position and without a path, because many puts run this.
+  // By position and without a path, because every put runs this.
   const parts: readonly unknown[] = isArray ? value : Object.values(value);
   for (let at = 0; at < parts.length; at++) {
     const found = typeof parts[at] === 'string' ? undefined : destroyedPart(parts[at]);

@@ -48,6 +48,11 @@ export function isKeyValue(value: unknown): boolean {
 
 const FIELDS = ['key', 'value', 'modRevision', 'version', 'lease'];
 
+/** Unlike `instanceof`, it recognizes the entries of another copy of this package. */
+export function isInvalidEntry<V, K extends Key>(kv: KeyValue<V, K>): kv is InvalidEntry<V, K> {
+  return 'error' in kv;
+}
+
 /** A key-value that cannot be decoded. Reading its `value` throws. If its key is not UTF-8, `key` has the bytes. */
 export class InvalidEntry<V, K extends Key> extends Entry<V, K> {
   readonly #error: EtcdError;

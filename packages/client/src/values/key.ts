@@ -1,6 +1,6 @@
 import type { BinaryWriter } from '@kontiki/proto';
 import { compare, concat, equals, prefixEnd } from '@kontiki/std';
-import { BYTES, check, describe, invalid, isBytes, isObject, type Kind, unknownOption } from '../arguments.js';
+import { BYTES, check, invalid, isObject, type Kind, unknownOption } from '../arguments.js';
 import { EtcdError } from '../errors.js';
 
 /** Strings are UTF-8 on the wire. */
@@ -26,13 +26,6 @@ const MISPLACED_OPTION =
   'a range has only prefix, or start and end. If the call has that option, pass it after the range';
 
 const KEY: Kind = { ...BYTES, description: `${BYTES.description} with at least one character` };
-const FOLDER = /\/\*?$/;
-const AS_BYTES = 'pass Buffer.from(text) to mean exactly this text';
-const PREFIX: Kind = {
-  description: 'a string without a final *, or a Uint8Array',
-  accepts: (value) => (typeof value === 'string' ? !value.endsWith('*') : isBytes(value)),
-  hint: (value) => (typeof value === 'string' ? `A prefix has no wildcards: remove the *, or ${AS_BYTES}` : undefined),
-};
 const RANGE: Kind = {
   description: '{ prefix }, or { start } with or without an end',
   // Other combinations would be ambiguous.
@@ -86,7 +79,7 @@ export class KeyPrefix<K extends Key = Key> {
   constructor(prefix: Key, form: KeyForm<K>) {
     this.prefix = toBytes(prefix);
     this.form = form;
-    this.#text = typeof prefix === 'string' ? prefix : textOf(prefix);
+    this.#text = typeof prefix === 'string' ? prefix.toWellFormed() : textOf(prefix);
     if (form === 'text' && this.#text === undefined) {
       throw new EtcdError('INVALID_ARGUMENT', "a prefix that is not UTF-8 needs { keys: 'bytes' }");
     }
@@ -120,17 +113,9 @@ export class KeyPrefix<K extends Key = Key> {
     else writer.tag(tag).bytes(this.full(key));
   }
 
-  /** Like {@link span}, but refuses a string that looks like a prefix: a watch or delete of it would silently do nothing. */
-  unambiguousSpan(target: Target): WireRange {
-    const span = this.span(target);
-    if (typeof target !== 'string' || !FOLDER.test(target || (this.#text ?? ''))) return span;
-    const remedy = `pass { prefix: ${JSON.stringify(target.replace(/\*$/, ''))} } for the keys below it, or ${AS_BYTES}`;
-    throw new EtcdError('INVALID_ARGUMENT', `the string ${describe(target)} names a single key: ${remedy}`);
-  }
-
-  /** Like {@link unambiguousSpan}. An `end` that is there but `undefined` would delete up to the last key, so it is refused. */
+  /** Like {@link span}. An `end` that is there but `undefined` would delete up to the last key, so it is refused. */
   spanToDelete(target: Target): WireRange {
-    const span = this.unambiguousSpan(target);
+    const span = this.span(target);
     const { start, end } = target as { readonly start?: Key; readonly end?: Key };
     if (start === undefined || end !== undefined || !Object.hasOwn(target as Range, 'end')) return span;
     throw new EtcdError('INVALID_ARGUMENT', 'end is undefined: to delete up to the last key, pass only { start }');
@@ -148,7 +133,7 @@ export class KeyPrefix<K extends Key = Key> {
       if (target[name as keyof Range] !== undefined) throw unknownOption(name, MISPLACED_OPTION);
     }
     if ('prefix' in target && target.prefix !== undefined) {
-      check('prefix', target.prefix, PREFIX);
+      check('prefix', target.prefix, BYTES);
       const key = this.full(target.prefix);
       return { key: key.length === 0 ? NO_END : key, end: prefixEnd(key) ?? NO_END };
     }

@@ -2,7 +2,7 @@ import { assert, messageOf, synchronous, toLatin1 } from '@kontiki/std';
 import { describe } from '../arguments.js';
 import { EtcdError } from '../errors.js';
 import { type Key, textOf, toBytes } from '../values/key.js';
-import { InvalidEntry, type KeyValue } from '../values/key-value.js';
+import { isInvalidEntry, type KeyValue } from '../values/key-value.js';
 
 /** Index functions by name. Each returns one or several index values of a key. */
 export type Indexes<V, K extends Key, Name extends string> = Readonly<
@@ -71,7 +71,7 @@ export class CachedKeys<V, K extends Key> {
   /** A key as a member of a map. Equal bytes have the same id. */
   idOf(key: Key): string {
     if (this.#options.form === 'bytes') return toLatin1(toBytes(key));
-    return typeof key === 'string' ? key : (textOf(key) ?? NOT_TEXT + toLatin1(key));
+    return typeof key === 'string' ? key.toWellFormed() : (textOf(key) ?? NOT_TEXT + toLatin1(key));
   }
 
   by(name: string, value: IndexValue): readonly KeyValue<V, K>[] {
@@ -85,7 +85,7 @@ export class CachedKeys<V, K extends Key> {
       this.delete(id);
       return false;
     }
-    if (kv instanceof InvalidEntry) return this.#invalidate(id, kv.error);
+    if (isInvalidEntry(kv)) return this.#invalidate(id, kv.error);
     const found: (readonly IndexValue[])[] = [];
     for (const { name, valuesOf } of this.#indexes) {
       let values: IndexValue | readonly IndexValue[];

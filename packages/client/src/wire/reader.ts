@@ -5,7 +5,7 @@ import { EtcdError, type EtcdErrorDetails } from '../errors.js';
 import { type Codec, schemaHint, text } from '../typed/codec.js';
 import type { LeaseId } from '../values/ids.js';
 import type { Key, KeyPrefix } from '../values/key.js';
-import { Entry, InvalidEntry, type KeyValue } from '../values/key-value.js';
+import { Entry, InvalidEntry, isInvalidEntry, type KeyValue } from '../values/key-value.js';
 import { readRevision } from './header.js';
 
 /** What to do with an invalid value: `throw` an `INVALID_VALUE`, `skip` the key like a missing one, or replace it. */
@@ -43,13 +43,13 @@ export interface DeleteResult<V = string, K extends Key = string> {
   readonly prev: readonly KeyValue<V, K>[];
 }
 
-/** Marks an invalid value that is to be skipped. */
-const SKIPPED = Symbol('skipped');
+/** Marks an invalid value that is to be skipped. All copies of this package share it. */
+const SKIPPED = Symbol.for('@kontiki/client/skipped');
 
 const NOT_UTF8 = "the key is not UTF-8: read it through client.namespace('', { keys: 'bytes' })";
 
 export function isSkipped(kv: KeyValue<unknown, Key>): boolean {
-  return !(kv instanceof InvalidEntry) && kv.value === SKIPPED;
+  return !isInvalidEntry(kv) && kv.value === SKIPPED;
 }
 
 /** Stands for a value until its {@link InvalidEntry} is made. */

@@ -71,10 +71,11 @@ it('a replica and a list of instances recover from a refusal, unless they are as
     expect(() => copy.values()).toThrow(expect.objectContaining({ code: 'PERMISSION_DENIED' }));
 });
 
-it('an instance that was registered with a final slash is listed under the name without it', async () => {
+it('an instance that was registered with a final slash is also listed under the name without it', async () => {
   await register(client, 'api/', { address: 'a:1' });
-  await expect(discover(client, 'api/')).rejects.toThrow('final slash');
-  expect([...(await discover(client, 'api')).values()]).toMatchObject([{ value: { address: 'a:1' } }]);
+  for (const name of ['api', 'api/']) {
+    expect((await discover(client, name)).values()).toMatchObject([{ value: { address: 'a:1' } }]);
+  }
 });
 
 it('a resolver omits and reports an address without a port', async () => {

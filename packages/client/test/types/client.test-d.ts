@@ -99,6 +99,7 @@ async function options(transport: Transport, tracer: Tracer, password: () => Pro
 /** Time is milliseconds, or says its unit. */
 function durations(): void {
   expectTypeOf<250 | '250ms' | '1.5s' | '5m' | '1h' | '7d'>().toExtend<Duration>();
+  expectTypeOf<{ ttl: number }>().not.toExtend<LeaseOptions>();
   expectTypeOf<'5 minutes'>().not.toExtend<Duration>();
   expectTypeOf<'5w'>().not.toExtend<Duration>();
   expectTypeOf<string>().not.toExtend<Duration>();
@@ -228,7 +229,7 @@ async function leases(): Promise<void> {
   expectTypeOf(await adopted.status()).toEqualTypeOf<LeaseStatus>();
   expectTypeOf(adopted.status).parameter(0).toEqualTypeOf<LeaseStatusOptions | undefined>();
   await adopted.revoke({ timeout: '1s' });
-  const options: LeaseOptions = { ttl: 5_000, keepAlive: false, id: leaseId(7n) };
+  const options: LeaseOptions = { ttl: '5s', keepAlive: false, id: leaseId(7n) };
   const own = await client.lease(options);
   // Wherever a lease is wanted its id will do, also one that only tools have seen.
   const known: readonly LeaseRef[] = [own, own.id, 0x694dn];

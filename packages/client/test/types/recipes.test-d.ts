@@ -83,7 +83,7 @@ async function holding(): Promise<void> {
   // @ts-expect-error names are text
   await lock(client, new Uint8Array(1));
   expectTypeOf(await withLock(client, 'a', () => 1)).toBeNumber();
-  expectTypeOf(await withLock(client, 'a', async () => 'a', { ttl: 5_000 })).toBeString();
+  expectTypeOf(await withLock(client, 'a', async () => 'a', { ttl: '5s' })).toBeString();
   expectTypeOf(await election(client, 'a').campaign('me')).toEqualTypeOf<Leadership>();
 }
 

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type Duration, isEtcdError, type Lease } from '@kontiki/client';
+import { type Duration, type DurationWithUnit, isEtcdError, type Lease } from '@kontiki/client';
 import {
   election,
   type HeldKey,
@@ -14,7 +14,7 @@ import { recordOf } from './check-locks.js';
 import type { Job } from './job.js';
 
 /** Short, so that leases expire during many faults. */
-const TTL: Duration = '2s';
+const TTL: DurationWithUnit = '2s';
 const WAIT: Duration = '3s';
 
 const LOCK: LockQueue = { name: 'lock', permits: 1 };

@@ -19,7 +19,7 @@ export async function leases(user: User): Promise<void> {
   await user.repeat(1200, async () => {
     const kind = held.length === 0 ? 0 : random.int(6);
     if (kind < 2 && held.length < 4) {
-      const lease = await client.lease({ ttl: 1000 * between(random, 1, 3), keepAlive: chance(random, 800) });
+      const lease = await client.lease({ ttl: `${between(random, 1, 3)}s` as const, keepAlive: chance(random, 800) });
       held.push(lease);
       lease.signal.addEventListener('abort', () => {
         if (held.includes(lease)) cluster.world.count('branch lease lost');
@@ -83,7 +83,7 @@ export async function recipes(user: User, clocksDrift: boolean): Promise<void> {
   holders.set(cluster, last);
   await user.repeat(500, async () => {
     const name = chance(random, 700) ? 'lock' : 'office';
-    const options = { ttl: 1000 * between(random, 1, 3), signal: user.signal };
+    const options = { ttl: `${between(random, 1, 3)}s` as const, signal: user.signal };
     const held = await (name === 'lock'
       ? lock(client, name, options)
       : elections(client, name).campaign(user.name, options));
@@ -125,7 +125,7 @@ export async function lockServices(user: User): Promise<void> {
   const { random } = user;
   const client = user.connect();
   await user.repeat(400, async () => {
-    const lease = await client.lease({ ttl: 1000 * between(random, 1, 3), keepAlive: chance(random, 600) });
+    const lease = await client.lease({ ttl: `${between(random, 1, 3)}s` as const, keepAlive: chance(random, 600) });
     const waiting = { timeout: 6000, signal: user.signal };
     try {
       if (chance(random, 500)) {
