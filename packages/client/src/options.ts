@@ -21,7 +21,7 @@ import type { Endpoint } from './endpoints/endpoint.js';
 import type { Observer } from './events/observer.js';
 import type { Credentials } from './tokens/token.js';
 import type { Transport } from './transport.js';
-import { DURATION, type Duration, toMs } from './values/duration.js';
+import { DELAY, DURATION, type Duration, toMs } from './values/duration.js';
 
 export type { RetryOptions };
 
@@ -79,7 +79,7 @@ const PERIOD: Kind = {
   accepts: (value) => DURATION.accepts(value) && toMs(value as Duration, '') > 0,
 };
 
-export const RETRY_OPTIONS: KindsOf<RetryOptions> = { attempts: orInfinity(POSITIVE), base: DURATION, max: DURATION };
+export const RETRY_OPTIONS: KindsOf<RetryOptions> = { attempts: orInfinity(POSITIVE), base: DELAY, max: DELAY };
 export const KEEPALIVE_OPTIONS: KindsOf<KeepaliveOptions> = { time: PERIOD, timeout: PERIOD };
 
 export const COMMON_OPTIONS: KindsOf<CommonOptions> = {

@@ -234,12 +234,15 @@ const VALUES: readonly (readonly [kind: string, value: unknown])[] = [
 const ANY_NUMBER: ReadonlySet<string> = new Set(['term']);
 /** Integers that are neither counts nor revisions. */
 const ANY_WHOLE_NUMBER: ReadonlySet<string> = new Set(['by']);
+/** They are negative after their deadline. */
+const TIME_LIMITS: ReadonlySet<string> = new Set(['timeout', 'wait']);
 
 /** Whether the argument's type excludes the value. */
 function isWrong(kind: string, { name, kinds, isOptional, options }: Argument): boolean {
   if (kinds.has('any')) return false;
   if (kind === 'undefined') return !isOptional;
   if (ANY_NUMBER.has(name) && ['not a number', 'negative', 'fraction'].includes(kind)) return false;
+  if (kind === 'negative' && TIME_LIMITS.has(name)) return false;
   if (kind === 'negative') return !(kinds.has('number') && ANY_WHOLE_NUMBER.has(name));
   // Durations are numbers or text with a unit, and may be fractions.
   if (kind === 'fraction') return !(kinds.has('number') && (kinds.has('word') || name === 'ms'));

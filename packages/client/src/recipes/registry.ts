@@ -18,7 +18,7 @@ import type { Namespace } from '../kv/namespace.js';
 import type { Store } from '../kv/store.js';
 import { leaseStatus } from '../lease/lease.js';
 import type { Op } from '../txn/op.js';
-import { DURATION, type Duration, type DurationWithUnit, TTL, toMs } from '../values/duration.js';
+import { DELAY, type Duration, type DurationWithUnit, TTL, toMs } from '../values/duration.js';
 import type { LeaseId } from '../values/ids.js';
 import { toBytes } from '../values/key.js';
 import { followState } from './follow-state.js';
@@ -39,7 +39,7 @@ export interface RegisterOptions {
   readonly every?: Duration | undefined;
 }
 
-const REGISTER_OPTIONS: KindsOf<RegisterOptions> = { ttl: TTL, check: CALLBACK, every: DURATION };
+const REGISTER_OPTIONS: KindsOf<RegisterOptions> = { ttl: TTL, check: CALLBACK, every: DELAY };
 /** Limits the writes if another program keeps deleting or replacing the key. */
 const RELIST_DELAY_MS = 100;
 /** How long a worker that leaves waits for another one to take the key. */

@@ -6,7 +6,7 @@ import { invalid, type Kind } from '../arguments.js';
  */
 export type DurationWithUnit = `${number}${'ms' | 's' | 'm' | 'h' | 'd'}`;
 
-/** Milliseconds, or a number with a unit. A negative one, as for a deadline that has passed, counts as 0. */
+/** Milliseconds, or a number with a unit. A negative time limit, as for a deadline that has passed, counts as 0. */
 export type Duration = number | DurationWithUnit;
 
 const UNIT_MS: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000, d: 86_400_000 };
@@ -17,6 +17,9 @@ export const DURATION: Kind = {
   description: "a duration: milliseconds, or text such as '15s' or '5m'",
   accepts: (value) => !Number.isNaN(msOf(value)),
 };
+
+/** A time between attempts, which unlike a time limit cannot have passed. */
+export const DELAY: Kind = { description: `${DURATION.description}, 0 or more`, accepts: (value) => msOf(value) >= 0 };
 
 /** A positive {@link DurationWithUnit}. @param range  describes the values that `isInRange` accepts */
 export function withUnit(range: string, isInRange: (ms: number) => boolean = () => true): Kind {

@@ -16,7 +16,10 @@ beforeEach(() => {
   const transport = interceptUnary(environment.etcd.connect, async (path, send) => {
     if (bump === 0 || !path.endsWith('/Put')) return send();
     const { header } = rpc.PutResponse.decode(await send());
-    return rpc.PutResponse.encode({ header: { ...header!, revision: header!.revision + bump } }).finish();
+    return rpc.PutResponse.encode({
+      header: { ...header!, revision: header!.revision + bump },
+      prevKv: undefined,
+    }).finish();
   });
   const observers = [() => (end: { responseBytes: number }) => void responseBytes.push(end.responseBytes)];
   client = createClient({ endpoints: 'memory', transport, clock: environment.clock, observers });

@@ -14,6 +14,7 @@ import {
   type Credentials,
   createClient,
   type Duration,
+  type DurationWithUnit,
   type Endpoint,
   type Grant,
   type HashKv,
@@ -99,6 +100,7 @@ async function options(transport: Transport, tracer: Tracer, password: () => Pro
 /** Time is milliseconds, or says its unit. */
 function durations(): void {
   expectTypeOf<250 | '250ms' | '1.5s' | '5m' | '1h' | '7d'>().toExtend<Duration>();
+  expectTypeOf<`${number}s`>().toExtend<DurationWithUnit>();
   expectTypeOf<{ ttl: number }>().not.toExtend<LeaseOptions>();
   expectTypeOf<'5 minutes'>().not.toExtend<Duration>();
   expectTypeOf<'5w'>().not.toExtend<Duration>();
