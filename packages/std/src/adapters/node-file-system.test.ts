@@ -14,6 +14,8 @@ import type { FileHandle } from 'node:fs/promises';
 import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
 import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { NodeFile, nodeFileSystem, nonBlockingFileSystem, syncDirectory } from './node-file-system.js';
@@ -28,6 +30,32 @@ afterEach(() => rmSync(directory, { recursive: true }));
 
 const modeOf = (path: string): number => statSync(path).mode & 0o777;
 const code = (code: string): object => expect.objectContaining({ code });
+
+it.each([nodeFileSystem, nonBlockingFileSystem])(
+  'closes files that are dropped, without an error: %#',
+  async (files) => {
+    setFlagsFromString('--expose-gc');
+    const path = join(directory, 'file');
+    writeFileSync(path, 'kept');
+    const kept = await files.open(path, 'read');
+    const open = vi.spyOn(fs.promises, 'open');
+    syncBuiltinESMExports();
+    onTestFinished(() => {
+      open.mockRestore();
+      syncBuiltinESMExports();
+    });
+    for (let count = 0; count < 100; count++) await files.open(path, 'write');
+    // Node would end the process for each handle that is collected while it is open.
+    const handles: FileHandle[] = await Promise.all(open.mock.results.map(({ value }) => value));
+    const countOpen = (): number => {
+      runInNewContext('gc')();
+      return handles.filter(({ fd }) => fd >= 0).length;
+    };
+    await expect.poll(countOpen, { timeout: 10_000 }).toBe(0);
+    expect([handles.length, await kept.size()]).toEqual([100, 4]);
+    await kept.close();
+  },
+);
 
 describe('folders', () => {
   it('can be created by several callers below the same new parent', async () => {

@@ -56,7 +56,7 @@ function openHandle(path: string, mode: 'read' | 'write' | 'create'): Promise<fs
 
 /** The file system of Node. Writes of up to 256 KiB are made in the calling thread. */
 export const nodeFileSystem: FileSystem = {
-  open: async (path, mode) => new NodeFile(path, await openHandle(path, mode)),
+  open: async (path, mode) => closedWhenDropped(path, await openHandle(path, mode)),
   async list(directory) {
     return (await fs.readdir(directory)).sort();
   },
@@ -95,7 +95,7 @@ export const nonBlockingFileSystem: FileSystem = {
     const handle = await (hasDurableWrites
       ? fs.open(path, constants.O_RDWR | constants.O_DSYNC)
       : openHandle(path, mode));
-    return new NodeFile(path, handle, { maxSyncBytes: 0, hasDurableWrites });
+    return closedWhenDropped(path, handle, { maxSyncBytes: 0, hasDurableWrites });
   },
 };
 
@@ -121,6 +121,19 @@ type ReadAsync = (
   position: number,
   done: (error: Error | null, bytesRead: number) => void,
 ) => void;
+
+/** Node ends the process if it collects a handle that is open. Nobody is left to get an error of the close. */
+const unclosed = new FinalizationRegistry<fs.FileHandle>((handle) => void handle.close().catch(() => {}));
+
+function closedWhenDropped(
+  path: string,
+  handle: fs.FileHandle,
+  options?: ConstructorParameters<typeof NodeFile>[2],
+): File {
+  const file = new NodeFile(path, handle, options);
+  unclosed.register(file, handle, file);
+  return file;
+}
 
 /** One open file. Exported for tests with partial reads and writes. */
 export class NodeFile implements File {
@@ -251,6 +264,7 @@ export class NodeFile implements File {
 
   async close(): Promise<void> {
     while (this.#calls > 0) await (this.#idle ??= new Deferred()).promise;
+    unclosed.unregister(this);
     await this.#handle.close();
   }
 
