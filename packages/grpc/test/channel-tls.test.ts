@@ -111,6 +111,18 @@ it('connects only to the server that it is configured for', async () => {
   }
 });
 
+it('checks the certificate for an address that is given as servername', async () => {
+  const tls = { ca: authority.certificate, ...alice };
+  expect(await who({ tls: { ...tls, servername: '127.0.0.1' }, authority: 'other.test' })).toBe('answered alice');
+  for (const servername of ['127.0.0.2', '::1']) {
+    expect(await who({ tls: { ...tls, servername } })).toMatch(/^14 unsent: .*altnames/);
+    const names: string[] = [];
+    const checkServerIdentity = (name: string): undefined => void names.push(name);
+    expect(await who({ tls: { ...tls, servername, checkServerIdentity } })).toBe('answered alice');
+    expect(names).toEqual([servername]);
+  }
+});
+
 it('loads its certificates for each connection, and reports what is wrong with them', async () => {
   const bob = await authority.issue({ commonName: 'bob', usages: ['client'] });
   const identities = [alice, bob];

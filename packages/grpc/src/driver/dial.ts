@@ -17,13 +17,15 @@ export function dial(address: Address, authority: string | undefined, tls: TlsOp
   if (tls === undefined) return connectPlain({ ...address, lookup: systemResolver.lookup });
   const name = authority === undefined ? undefined : authority.replace(/:\d+$/, '').replace(/^\[(.*)\]$/, '$1');
   const serverName = tls.servername || (name ?? ('host' in address ? address.host : 'localhost'));
+  const { servername = serverName, ...others } = tls;
+  const checkIdentity = tls.checkServerIdentity ?? checkServerIdentity;
   const socket = (tls.createConnection ?? connectTls)({
+    lookup: systemResolver.lookup,
+    ...others,
     // SNI does not allow IP addresses, so only the certificate is checked.
     ...(isIP(serverName) === 0
-      ? { servername: serverName }
-      : { checkServerIdentity: (_, certificate) => checkServerIdentity(serverName, certificate) }),
-    lookup: systemResolver.lookup,
-    ...tls,
+      ? { servername }
+      : { checkServerIdentity: (_, certificate) => checkIdentity(serverName, certificate) }),
     ...address,
     ALPNProtocols: ['h2'],
   });
