@@ -371,13 +371,27 @@ describe('keepalive', () => {
     const client = greeted();
     expect(client.wait(60_000)).toEqual([]);
     const call = outcome(client.unary(PATH));
-    expect(lines(client.wait(1))).toEqual(['Headers 3', 'Data 3 end', 'Ping']);
+    expect(lines(client.wait(1))).toEqual(['Settings']);
+    expect(lines(client.serve(frame(FrameType.Settings, Flag.Ack, 0)))).toEqual(['Headers 3', 'Data 3 end']);
+    expect(lines(client.wait(10_000))).toEqual(['Ping']);
     client.serve(frame(FrameType.Ping, Flag.Ack, 0, Buffer.alloc(8)));
     expect(client.wait(9999)).toEqual([]);
     expect(lines(client.wait(1))).toEqual(['Ping']);
     expect(client.wait(2999)).toEqual([]);
     expect(lines(client.wait(1))).toEqual(['GoAway 0']);
     expect(await call).toBe('14: broken connection: the server does not answer pings');
+  });
+
+  it('waits for the answer to a probe as long as data arrives, and not while the process was busy', () => {
+    const client = greeted();
+    client.wait(60_000);
+    void outcome(client.unary(PATH));
+    expect(lines(client.wait(5000))).toEqual(['Settings']);
+    for (let count = 0; count < 10; count++) {
+      expect(client.wait(2999)).toEqual([]);
+      client.serve(frame(FrameType.Ping, Flag.Ack, 0, Buffer.alloc(8)));
+    }
+    expect(lines(client.serve(frame(FrameType.Settings, Flag.Ack, 0)))).toEqual(['Headers 3', 'Data 3 end']);
   });
 
   it('doubles the interval after a server complained about too many pings', () => {

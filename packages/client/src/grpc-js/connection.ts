@@ -7,6 +7,7 @@ import {
   connectivityState,
   credentials,
   type Interceptor,
+  type ServiceError,
   status,
 } from '@grpc/grpc-js';
 import type { GrpcOptions } from '../adapters/grpc.js';
@@ -101,13 +102,29 @@ export class GrpcJsConnection {
     this.client.close();
   }
 
-  /** grpc-js tells it only to a call. This one is harmless if it is sent after all, and no interceptor sees it. */
-  #whyNotConnected(): Promise<string | undefined> {
+  /** Whether the server responds at all. An error of its own, such as `UNIMPLEMENTED`, is a response. */
+  async answers(timeoutMs: number): Promise<boolean> {
+    const error = await this.#probe(Date.now() + Math.min(timeoutMs, MAX_DELAY_MS));
+    return this.isReady && error?.code !== status.DEADLINE_EXCEEDED && error?.code !== status.UNAVAILABLE;
+  }
+
+  /** grpc-js tells it only to a call. */
+  async #whyNotConnected(): Promise<string | undefined> {
+    return (await this.#probe(Number.POSITIVE_INFINITY))?.details.replace(/\. Resolution note: $/, '');
+  }
+
+  /** A call that is harmless, and that no interceptor sees. */
+  #probe(deadline: number): Promise<ServiceError | null> {
     const channelOverride = this.client.getChannel();
     const client = new Client('', credentials.createInsecure(), { channelOverride });
     return new Promise((resolve) => {
-      client.makeUnaryRequest('/grpc.health.v1.Health/Check', asBuffer, asBuffer, new Uint8Array(0), (error) =>
-        resolve(error?.details.replace(/\. Resolution note: $/, '')),
+      client.makeUnaryRequest(
+        '/grpc.health.v1.Health/Check',
+        asBuffer,
+        asBuffer,
+        new Uint8Array(0),
+        { deadline },
+        resolve,
       );
     });
   }

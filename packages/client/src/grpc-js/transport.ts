@@ -32,6 +32,8 @@ class GrpcJsTransport implements ConnectingTransport {
   readonly #options: GrpcJsOptions;
   #connection: GrpcJsConnection | undefined;
   #isConnecting = false;
+  /** When the last request was sent that got a response. A response may be read much later, if the process is frozen. */
+  #workedMs = 0;
   #handshake: Promise<void> | undefined;
   /** Each takes the result of the connection attempt. */
   readonly #waiting: Set<(failure?: GrpcJsFailure) => void> = new Set();
@@ -49,7 +51,8 @@ class GrpcJsTransport implements ConnectingTransport {
   unary(path: string, message: Uint8Array, options: CallOptions = {}): Promise<Uint8Array> {
     return new Promise((resolve, reject) => {
       this.#call(options, {
-        start(client, metadata, limits, ended) {
+        start: (client, metadata, limits, ended) => {
+          const sentMs = this.#options.clock.monotonic();
           const call = client.makeUnaryRequest(
             path,
             asBuffer,
@@ -59,8 +62,9 @@ class GrpcJsTransport implements ConnectingTransport {
             limits,
             (error, response) => {
               ended();
-              if (error) reject(failureOfCall(error));
-              else resolve(response!);
+              if (error) return reject(failureOfCall(error));
+              this.#workedMs = Math.max(this.#workedMs, sentMs);
+              resolve(response!);
             },
           );
           return () => call.cancel();
@@ -84,7 +88,7 @@ class GrpcJsTransport implements ConnectingTransport {
   }
 
   prepareConnection(): Promise<void> | undefined {
-    if (this.#isClosed || (!this.#isConnecting && this.#connection?.isReady)) return undefined;
+    if (this.#isClosed || this.#takesCalls) return undefined;
     this.#handshake ??= new Promise((resolve, reject) => {
       const settle = (failure?: GrpcJsFailure): void => {
         this.#waiting.delete(settle);
@@ -94,10 +98,8 @@ class GrpcJsTransport implements ConnectingTransport {
       };
       this.#waiting.add(settle);
     });
-    // The attempt may fail, and clear the field, before `#connect` returns.
-    const handshake = this.#handshake;
     if (!this.#isConnecting) void this.#connect();
-    return handshake;
+    return this.#handshake;
   }
 
   diagnose(failure: unknown): Promise<string | undefined> {
@@ -109,6 +111,13 @@ class GrpcJsTransport implements ConnectingTransport {
     for (const cancel of this.#open) cancel();
     for (const settle of this.#waiting) settle(unsent(status.CANCELLED, 'context canceled'));
     this.#connection?.close();
+  }
+
+  /** Pings would have noticed a lost connection by now, but none is sent without calls, or while the process is frozen. */
+  get #takesCalls(): boolean {
+    const { clock, keepalive } = this.#options;
+    if (this.#isConnecting || !this.#connection?.isReady) return false;
+    return clock.monotonic() - this.#workedMs < keepalive.timeMs + keepalive.timeoutMs;
   }
 
   /** Starts a call as soon as there is a connection. @returns the function that cancels it */
@@ -123,7 +132,7 @@ class GrpcJsTransport implements ConnectingTransport {
     const ended = this.#register(cancel, signal);
     const run = async (): Promise<void> => {
       // Interceptors and instrumentation need the asynchronous context of the caller, which `await` keeps.
-      if (!isCanceled && (this.#isConnecting || !this.#connection?.isReady)) {
+      if (!isCanceled && !this.#takesCalls) {
         const attempt = this.#awaitConnection(deadlineMs - performance.now());
         interrupt = attempt.leave;
         const failure = await attempt.result;
@@ -159,11 +168,20 @@ class GrpcJsTransport implements ConnectingTransport {
     return { result, leave: () => settle() };
   }
 
+  /** Keeps the connection if it still answers. */
   async #connect(): Promise<void> {
     this.#isConnecting = true;
+    const { clock, keepalive } = this.#options;
+    const isKept = this.#connection?.isReady && (await this.#connection.answers(keepalive.timeoutMs));
+    const failure = isKept ? undefined : await this.#reconnect();
+    this.#workedMs = clock.monotonic();
+    this.#isConnecting = false;
+    for (const settle of this.#waiting) settle(failure);
+  }
+
+  async #reconnect(): Promise<GrpcJsFailure | undefined> {
     this.#connection?.close();
     this.#connection = undefined;
-    let failure: GrpcJsFailure | undefined;
     try {
       const { tls = {}, credentials } = this.#options;
       const needsTls = this.#endpoint.isTls && credentials === undefined;
@@ -172,11 +190,10 @@ class GrpcJsTransport implements ConnectingTransport {
         this.#connection = new GrpcJsConnection(this.#endpoint, this.#options, material);
         await this.#connection.connect();
       }
+      return undefined;
     } catch (cause) {
-      failure = cause instanceof GrpcJsFailure ? cause : unsent(status.UNAVAILABLE, (cause as Error).message, cause);
+      return cause instanceof GrpcJsFailure ? cause : unsent(status.UNAVAILABLE, (cause as Error).message, cause);
     }
-    this.#isConnecting = false;
-    for (const settle of this.#waiting) settle(failure);
   }
 
   /** Has a call canceled by `close` and by its signal. @returns the function to call at its end */

@@ -103,6 +103,11 @@ export class ClientConnection implements FrameSink {
     return this.#settingsReceived;
   }
 
+  /** Whether the server has answered the handshake, and the last probe. */
+  get isConfirmed(): boolean {
+    return this.#settingsReceived && !this.#keepalive.isProbing;
+  }
+
   /** `undefined` until the connection has ended. */
   get endedReason(): string | undefined {
     return this.#endedReason;
@@ -120,7 +125,7 @@ export class ClientConnection implements FrameSink {
 
   /** Whether a call can be started now. */
   get hasRoom(): boolean {
-    return this.#settingsReceived && this.#calls.hasRoom && !this.goAwayReceived;
+    return this.isConfirmed && this.#calls.hasRoom && !this.goAwayReceived;
   }
 
   /** Number of open calls. */
@@ -149,6 +154,11 @@ export class ClientConnection implements FrameSink {
   outputTaken(): void {
     this.#writer.outputTaken();
     this.#calls.outputTaken();
+  }
+
+  /** After a long silence, takes no calls until the server has acknowledged an empty SETTINGS frame. */
+  probeIfSilent(nowMs: number): void {
+    if (this.#settingsReceived && !this.goAwayReceived && this.#keepalive.needsProbe(nowMs)) this.#writer.settings([]);
   }
 
   /** Requires `hasRoom`. */
@@ -216,6 +226,7 @@ export class ClientConnection implements FrameSink {
         break;
       case FrameType.Settings:
         if ((flags & Flag.Ack) === 0) this.#onSettings(bytes, start, end);
+        else if (this.#keepalive.isProbing) this.#onProbeAnswered();
         break;
       case FrameType.PushPromise:
         this.#fail(ErrorCode.ProtocolError, 'PUSH_PROMISE, which is disabled');
@@ -303,6 +314,11 @@ export class ClientConnection implements FrameSink {
     if (!this.#countReply()) return;
     this.#writer.frame(FrameType.Settings, Flag.Ack, 0, NO_PAYLOAD);
     this.#settingsReceived = true;
+    this.#options.onAvailabilityChange();
+  }
+
+  #onProbeAnswered(): void {
+    this.#keepalive.probeAnswered();
     this.#options.onAvailabilityChange();
   }
 

@@ -49,6 +49,7 @@ export class Dispatcher implements CallHost {
     if (rejection !== undefined) return call.finish(rejection, true);
     if (call.signal !== undefined) call.followSignal();
     if (call.deadlineMs !== Number.POSITIVE_INFINITY) this.deadlines.add(call, nowMs);
+    this.#connection?.probeIfSilent(nowMs);
     if (this.#waiting.size === 0 && this.#connection?.hasRoom === true) return this.#connection.start(call, nowMs);
     this.#waiting.add(call);
     if (this.#connection === undefined || this.#connection.goAwayReceived)
@@ -56,11 +57,12 @@ export class Dispatcher implements CallHost {
   }
 
   /** Connects without a call. @returns `undefined` if a call would not wait for a handshake */
-  prepareConnection(): Promise<void> | undefined {
+  prepareConnection(nowMs: number): Promise<void> | undefined {
     if (this.#closed) return undefined;
     if (this.#connection === undefined || this.#connection.goAwayReceived)
       this.#connection = this.#options.connect(this.#keepalive);
-    if (this.#connection.settingsReceived) return undefined;
+    this.#connection.probeIfSilent(nowMs);
+    if (this.#connection.isConfirmed) return undefined;
     if (this.#handshake === undefined) {
       this.#handshake = new Deferred();
       // The caller need not wait for the outcome.
@@ -80,7 +82,7 @@ export class Dispatcher implements CallHost {
   /** The connection may have room, or accepts no further calls. */
   availabilityChanged(connection: ClientConnection, nowMs: number): void {
     if (connection !== this.#connection) return;
-    if (this.#handshake !== undefined && connection.settingsReceived) {
+    if (this.#handshake !== undefined && connection.isConfirmed) {
       this.#handshake.resolve();
       this.#handshake = undefined;
     }
@@ -98,7 +100,8 @@ export class Dispatcher implements CallHost {
       const { endedReason, endedCause: cause } = connection;
       this.#failWaiting({ code: StatusCode.Unavailable, details: endedReason!, cause });
     }
-    if (this.#waiting.size > 0) this.#connection = this.#options.connect(this.#keepalive);
+    if (this.#waiting.size > 0 || this.#handshake !== undefined)
+      this.#connection = this.#options.connect(this.#keepalive);
   }
 
   /** Fails waiting and later calls. */

@@ -152,10 +152,11 @@ export class GrpcChannel implements AsyncClosable {
    * Connects without a call, for callers that choose among servers. The handshake does not keep the process alive.
    *
    * @returns `undefined` if the channel is connected or closed. Otherwise a promise, the same for the whole attempt,
-   * that resolves with the server's SETTINGS frame or rejects with a GrpcCallError
+   * that resolves with the server's SETTINGS frame or rejects with a GrpcCallError. A connection that has been silent for
+   * long counts as connected once it has answered again
    */
   prepareConnection(): Promise<void> | undefined {
-    return this.#dispatcher.prepareConnection();
+    return this.#dispatcher.prepareConnection(this.#clock.monotonic());
   }
 
   /** Cancels all open calls. Resolves when all sockets are closed. */

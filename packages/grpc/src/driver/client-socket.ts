@@ -141,7 +141,7 @@ export class ClientSocket {
   /** Keeps the process alive while calls use the socket or wait for it. */
   updateRef(): void {
     if (this.#socket === undefined) return;
-    const isAwaited = !this.connection.settingsReceived && this.#options.hasWaitingCalls();
+    const isAwaited = !this.connection.isConfirmed && this.#options.hasWaitingCalls();
     const held = this.connection.calls > 0 || isAwaited || this.#closeTimer !== undefined;
     if (held === this.#isRef) return;
     this.#isRef = held;
