@@ -1,4 +1,4 @@
-import { ArgumentChecker, FLAG, namesOf, withDefaults } from '@kontiki/std';
+import { ArgumentChecker, CALLBACK, FLAG, type Kind, type OptionNames, POSITIVE, withDefaults } from '@kontiki/std';
 import { RaftError } from './errors.js';
 import { NO_NODE, type NodeId } from './types.js';
 
@@ -58,6 +58,14 @@ const NO_DATA = new Uint8Array(0);
 const noData = (): Uint8Array => NO_DATA;
 const forNone = (): boolean => false;
 
+const LIMIT: Kind = { ...POSITIVE, description: 'an integer above 0' };
+const KINDS: OptionNames<RaftOptions> = {
+  ...{ id: true, electionTicks: LIMIT, heartbeatTicks: LIMIT, minTerm: LIMIT, preVote: FLAG, checkQuorum: FLAG },
+  ...{ maxMessageBytes: LIMIT, maxInflightMessages: LIMIT, maxInflightBytes: LIMIT, maxUncommittedBytes: LIMIT },
+  ...{ maxApplyBytes: LIMIT, maxPendingReads: LIMIT },
+  ...{ firstEntry: CALLBACK, directReads: CALLBACK, followerCommit: CALLBACK },
+};
+
 /** Validates the options and adds defaults. Throws RaftError INVALID_OPTIONS, which names the field. */
 export function resolveOptions(options: RaftOptions): ResolvedOptions {
   const defaults: ResolvedOptions = {
@@ -77,27 +85,9 @@ export function resolveOptions(options: RaftOptions): ResolvedOptions {
     directReads: forNone,
     followerCommit: forNone,
   };
-  checker.options('raft', options, { ...namesOf(defaults), preVote: FLAG, checkQuorum: FLAG });
+  checker.options('raft', options, KINDS);
   const resolved = withDefaults(defaults, options);
   if (resolved.id === NO_NODE) throw invalid('id must not be 0');
-  for (const field of [
-    'electionTicks',
-    'heartbeatTicks',
-    'maxMessageBytes',
-    'maxInflightMessages',
-    'maxInflightBytes',
-    'maxUncommittedBytes',
-    'maxApplyBytes',
-    'maxPendingReads',
-    'minTerm',
-  ] as const) {
-    const value = resolved[field];
-    if (!Number.isSafeInteger(value) || value < 1) throw invalid(`${field} must be an integer above 0, is ${value}`);
-  }
-  for (const field of ['directReads', 'followerCommit'] as const) {
-    if (typeof resolved[field] !== 'function') throw invalid(`${field} must be a function, such as () => true`);
-  }
-  if (typeof resolved.firstEntry !== 'function') throw invalid('firstEntry must be a function that returns bytes');
   if (resolved.electionTicks <= resolved.heartbeatTicks) {
     throw invalid(
       `electionTicks (${resolved.electionTicks}) must be above heartbeatTicks (${resolved.heartbeatTicks})`,
@@ -111,7 +101,7 @@ export function resolveOptions(options: RaftOptions): ResolvedOptions {
 
 /** Whether the algorithm has this setting. */
 export function isRaftOption(name: string): boolean {
-  return Object.hasOwn(resolveOptions({ id: 1n }), name);
+  return Object.hasOwn(KINDS, name);
 }
 
 export function invalid(message: string): RaftError {

@@ -1,3 +1,4 @@
+import { ArgumentChecker, type OptionTable } from '@kontiki/std';
 import type { AbstractIteratorOptions } from 'abstract-level';
 import type { CallOptions } from '../node/options.js';
 import type { RaftNode } from '../node/raft-node.js';
@@ -27,10 +28,13 @@ export interface RangeOptions<K> extends CallOptions {
   readonly limit?: number;
 }
 
-const ITERATOR_OPTIONS: readonly string[] = [
-  ...['gt', 'gte', 'lt', 'lte', 'reverse', 'limit', 'signal', 'keys', 'values'],
-  ...['keyEncoding', 'valueEncoding', 'highWaterMarkBytes', 'fillCache'],
-];
+const ITERATOR_OPTIONS: OptionTable = {
+  ...{ gt: true, gte: true, lt: true, lte: true, reverse: true, limit: true, signal: true, keys: true, values: true },
+  ...{ keyEncoding: true, valueEncoding: true, highWaterMarkBytes: true, fillCache: true },
+};
+
+/** Options of `level` that were ignored, such as an encoding or a sublevel, would store other data than the caller means. */
+const checker = new ArgumentChecker((message) => new TypeError(message));
 
 /**
  * Starts a member whose state is a `level` database.
@@ -94,7 +98,7 @@ export class RaftLevel<K = string, V = string> {
 
   /** Makes all operations, or none. @returns false if a condition does not hold */
   async batch(operations: readonly BatchOperation<K, V>[], options: BatchOptions<K, V> = {}): Promise<boolean> {
-    checkNames(options, ['signal', 'sync', 'conditions']);
+    checker.options('batch', options, { signal: true, sync: true, conditions: true });
     if (!Array.isArray(operations)) throw new TypeError('batch needs an array of operations');
     const requirements = (options.conditions ?? []).map((condition) =>
       requirementOf(condition, this.#store.keyEncoding(), this.#store.valueEncoding()),
@@ -128,7 +132,7 @@ export class RaftLevel<K = string, V = string> {
     options: RangeOptions<K> & AbstractIteratorOptions<K, V>,
     itemOf: (key: K, value: V) => Item,
   ): RaftLevelIterator<Item> {
-    checkNames(options, ITERATOR_OPTIONS);
+    checker.options('an iterator', options, ITERATOR_OPTIONS);
     const keys = this.#store.keyEncoding(options.keyEncoding as never) as Encoding<K>;
     const values = this.#store.valueEncoding(options.valueEncoding as never) as Encoding<V>;
     const opened = this.#session.read((store) => {
@@ -146,7 +150,7 @@ export class RaftLevel<K = string, V = string> {
   }
 
   #changeOf(operation: BatchOperation<K, V>): Pair {
-    checkNames(operation, ['type', 'key', 'value']);
+    checker.options('an operation', operation, { type: true, key: true, value: true });
     const { type, key } = operation;
     if (type !== 'put' && type !== 'del')
       throw new TypeError(`the type of an operation must be put or del, not ${type}`);
@@ -164,13 +168,5 @@ export class RaftLevel<K = string, V = string> {
 
 /** `sync` is what every write does. */
 function checkCallOptions(options: CallOptions = {}): void {
-  checkNames(options, ['signal', 'sync']);
-}
-
-/** Options of `level` that were ignored, such as an encoding or a sublevel, would store other data than the caller means. */
-function checkNames(options: object, names: readonly string[]): void {
-  for (const name in options) {
-    if (!names.includes(name) && Reflect.get(options, name) !== undefined)
-      throw new TypeError(`a replicated database does not support ${name}, but ${names.join(', ')}`);
-  }
+  checker.options('a replicated database', options, { signal: true, sync: true });
 }

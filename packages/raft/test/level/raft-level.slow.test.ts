@@ -111,7 +111,7 @@ it('rejects wrong stores and wrong calls, and goes on', async () => {
   const db = await start(1, { peers, store });
   await expect(start(2, { peers: cluster.peersOf(2), store })).rejects.toThrow('another directory');
   await expect(db.put('a', undefined as never)).rejects.toThrow('a value must not be undefined');
-  await expect(db.put('a', 1, { valueEncoding: 'utf8' } as never)).rejects.toThrow('does not support valueEncoding');
+  await expect(db.put('a', 1, { valueEncoding: 'utf8' } as never)).rejects.toThrow('has no option "valueEncoding"');
   await expect(db.batch([{ type: 'set', key: 'a' } as never])).rejects.toThrow('put or del');
   await expect(db.batch([], { conditions: [{ key: 'a' } as never] })).rejects.toThrow('a condition must have');
   await db.put('a', 1);
