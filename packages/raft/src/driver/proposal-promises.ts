@@ -1,3 +1,4 @@
+import { isBytes } from '@kontiki/std';
 import { RaftError } from '../errors.js';
 import type { MembershipChange } from '../membership/change.js';
 import type { Term } from '../types.js';
@@ -109,7 +110,7 @@ export class ProposalPromises<Outcome> {
     { signal, term }: { readonly signal?: AbortSignal | undefined; readonly term?: Term } = {},
   ): Promise<Outcome> {
     if (signal?.aborted === true) return Promise.reject(signal.reason);
-    const data = content instanceof Uint8Array ? content : NO_DATA;
+    const data = isBytes(content) ? content : NO_DATA;
     const bytes = this.#queue.unsentBytes + this.#openBytes + data.length;
     if (this.#pending.size >= this.#limits.maxProposals || bytes > this.#limits.maxBytes) {
       return Promise.reject(new RaftError('TOO_MANY_WAITING', `${this.#pending.size} proposals are already waiting`));
@@ -152,7 +153,7 @@ export class ProposalPromises<Outcome> {
 
   /** Consecutive proposals share a batch; a membership change has its own. */
   #batchFor(content: Uint8Array | MembershipChange, term: Term | undefined, tick: number): Batch<Outcome> {
-    const isChange = !(content instanceof Uint8Array);
+    const isChange = !isBytes(content);
     if (!isChange && this.#openBatch !== undefined && this.#openBatch.term === term) return this.#openBatch;
     const batch = new Batch<Outcome>(term, this.#onTaken, this.#settle, this.#mayRetry);
     this.#queue.add(batch, tick, isChange ? { change: content, term } : { term });

@@ -30,12 +30,17 @@ export function strict<E extends Pick<Encoding<never>, 'commonName' | 'encode'>>
   if (known !== undefined) return known as E;
   const checked: E = Object.create(encoding);
   checked.encode = (data) => {
-    const isLost = typeof data === 'object' && !ArrayBuffer.isView(data) && /\[object \w+\]/.test(String(data));
-    if (isLost) throw levelError('LEVEL_INVALID_VALUE', LOST_OBJECT);
+    if (!ArrayBuffer.isView(data) && lacksText(data)) throw levelError('LEVEL_INVALID_VALUE', LOST_OBJECT);
     return encoding.encode(data);
   };
   strictEncodings.set(encoding, checked).set(checked, checked);
   return checked;
+}
+
+/** Whether the value, or an element of it, converts only to the name of its class. */
+function lacksText(data: unknown): boolean {
+  if (Array.isArray(data)) return data.some(lacksText);
+  return typeof data === 'object' && data !== null && String(data) === Object.prototype.toString.call(data);
 }
 
 export function decode<T>(encoding: Encoding<T>, bytes: Uint8Array): T {

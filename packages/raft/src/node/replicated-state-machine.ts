@@ -1,6 +1,6 @@
+import { Buffer } from 'node:buffer';
 import { concat, type Synchronous } from '@kontiki/std';
 import type { LogIndex } from '../types.js';
-import { withText } from './text-bytes.js';
 
 /**
  * `Synchronous<Result>` if the type is known, and `unknown` in generic code, where nothing could be assigned to that conditional
@@ -24,9 +24,9 @@ export interface ReplicatedStateMachine<Result> {
    *   a state on disk is a {@link DiskStateMachine}.
    * - Must not throw: a command cannot be skipped, so the member stops. Return errors as results.
    */
-  apply(command: Uint8Array, index: LogIndex): Result;
+  apply(command: Buffer, index: LogIndex): Result;
   /** An `async` method does not have this signature. */
-  apply(command: Uint8Array, index: LogIndex): SynchronousIfKnown<Result>;
+  apply(command: Buffer, index: LogIndex): SynchronousIfKnown<Result>;
   /**
    * Returns the whole state, at once or in chunks. The member copies the bytes, and applies no command until it has the
    * last chunk.
@@ -41,6 +41,7 @@ export interface ReplicatedStateMachine<Result> {
 
 /** A command in the log. */
 export interface CommittedCommand {
+  /** A member passes a `Buffer`. */
   readonly command: Uint8Array;
   readonly index: LogIndex;
 }
@@ -111,10 +112,11 @@ export class SnapshotContent implements AsyncIterable<Uint8Array> {
     return this.#chunks[Symbol.asyncIterator]();
   }
 
-  async bytes(): Promise<Uint8Array> {
+  async bytes(): Promise<Buffer> {
     const chunks: Uint8Array[] = [];
     for await (const chunk of this) chunks.push(chunk);
-    return withText(concat(chunks));
+    // Not from Node's pool, so that a typed array over its `buffer` has only the snapshot.
+    return Buffer.from(concat(chunks).buffer);
   }
 
   async text(): Promise<string> {

@@ -49,14 +49,9 @@ export async function startRaftNode<Result>(options: AnyNodeOptions<Result>): Pr
   checkNodeOptions(options);
   const { id, peers, directory, join = false, cluster = '', logger = noopLogger, raft, ports = SYSTEM } = options;
   const { electionTicks } = resolveOptions({ ...raft, id });
-  if (raft !== undefined && 'followerCommit' in raft) {
-    throw new RaftError(
-      'INVALID_OPTIONS',
-      'raft.followerCommit needs a RaftDriver with your own transport: leave it out',
-    );
-  }
-  if (raft !== undefined && 'firstEntry' in raft) {
-    throw new RaftError('INVALID_OPTIONS', 'raft.firstEntry needs a RaftDriver with your own entries: leave it out');
+  for (const [name, part] of Object.entries({ followerCommit: 'transport', firstEntry: 'entries' })) {
+    if (raft !== undefined && name in raft)
+      throw new RaftError('INVALID_OPTIONS', `raft.${name} needs a RaftDriver with your own ${part}: leave it out`);
   }
   const addresses = parsePeers(peers);
   const ownAddress = addresses.get(id);
@@ -76,7 +71,7 @@ export async function startRaftNode<Result>(options: AnyNodeOptions<Result>): Pr
     const storage = await NodeStorage.open({ ...ports, directory, id, cluster, firstMembers, segmentBytes, logger });
     opened = storage;
     if (memory !== undefined && storage.recovered.snapshot === undefined) {
-      memory.checkEmpty(directory);
+      memory.checkEmpty();
       await memory.checkRestore();
     }
     // The node sets them before the transport calls one.

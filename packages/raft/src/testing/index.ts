@@ -1,10 +1,11 @@
 /**
- * Test tools for programs built on Raft: disks and a transport in memory, invariants to check after every step,
- * and test suites for implementations of `LogWriter` and `Transport`.
+ * Test tools for programs built on Raft: a test of state machines, disks and a transport in memory, invariants to check
+ * after every step, and test suites for implementations of `LogWriter` and `Transport`.
  *
  * @packageDocumentation
  */
 export type { SuiteCase } from './check.js';
+export { checkStateMachine } from './check-state-machine.js';
 export { allInvariants } from './invariants/all.js';
 export { CommittedIsFinal } from './invariants/committed-is-final.js';
 export { CursorsInOrder } from './invariants/cursors-in-order.js';

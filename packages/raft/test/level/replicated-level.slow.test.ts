@@ -125,6 +125,9 @@ it('refuses an object that utf8 would lose, also in sublevels', async () => {
   await expect(sublevel.put(object, 'v')).rejects.toThrow('keyEncoding');
   expect(await db.keys().all()).toEqual([]);
   await sublevel.put('k', object, { valueEncoding: 'json' });
-  await db.put('text', '[object Object]' as never);
+  for (const text of ['[object Object]', ['a [object Map]'], new Error('got [object Object]')]) {
+    await db.put('text', text as never);
+    expect(await db.get('text')).toBe(String(text));
+  }
   expect(await sublevel.get('k')).toBe('{"name":"ada"}');
 });

@@ -1,5 +1,7 @@
 import { inspect } from 'node:util';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { deserialize, serialize } from 'node:v8';
+import { runInNewContext } from 'node:vm';
+import { afterEach, beforeEach, expect, it } from 'vitest';
 import { type RaftNode, type RaftNodeOptions, type SnapshotContent, startRaftNode } from '../../src/node/index.js';
 import { StoredList } from './stored-list.js';
 import { encode, TestCluster } from './test-cluster.js';
@@ -37,18 +39,15 @@ it('refuses a state in memory that has applied commands, and accepts a new one',
   expect([list.words, await (await start(new WordList())).propose(encode('b'))]).toEqual([['a'], 2]);
 });
 
-it('refuses a new state machine that closes over the state of an earlier start', async () => {
-  const over = (words: number[]) => ({
-    apply: (command: Uint8Array) => words.push(...command),
-    snapshot: () => Uint8Array.from(words),
-    restore: () => expect.unreachable(),
-  });
-  const words: number[] = [];
-  const node = await start(over(words));
+it('accepts a new state machine whose empty state looks like the state that an earlier start has left', async () => {
+  const counter = (first: number) => {
+    let count = first;
+    return { apply: () => ++count, snapshot: () => encode(`${count}`), restore() {} };
+  };
+  const node = await start(counter(0));
   await node.propose(encode('a'));
   await node.close();
-  for (const _ of [1, 2]) await expect(start(over(words))).rejects.toMatchObject(USED);
-  expect([words.length, await (await start(over([]))).propose(encode('b'))]).toEqual([1, 2]);
+  expect(await (await start(counter(1))).propose(encode('b'))).toBe(3);
 });
 
 it('refuses a state in memory that another member has, until that closes without having changed it', async () => {
@@ -120,31 +119,24 @@ it('members may share an empty state until a command changes it', async () => {
   expect(await failure).toMatchObject({ code: 'APPLY_FAILED', message: USED.message });
 });
 
-it('members stop before a command is applied twice to a variable that their state machines share', async () => {
-  let text = '';
-  const stateMachine = () => ({ apply: () => (text += 'x').length, snapshot: () => encode(text), restore() {} });
+it('accepts members whose snapshots change without a command', async () => {
+  let nowMs = 0;
+  const stateMachine = () => ({ apply: () => ++nowMs && 7, snapshot: () => encode(`taken at ${nowMs}`), restore() {} });
   const members = await Promise.all([1n, 2n].map((id) => cluster.start(id, { stateMachine: stateMachine() } as never)));
-  const failure = Promise.race(members.map(({ node }) => node.closed)).catch((error: unknown) => error);
-  members[0]!.node.propose(encode('a')).catch(() => {});
-  await vi.waitUntil(() => text !== '', { timeout: 20_000 });
-  expect([await failure, text]).toMatchObject([{ code: 'APPLY_FAILED', message: USED.message }, 'x']);
+  for (const { node } of members) expect(await node.propose(encode('a'))).toBe(7);
 });
 
-it('refuses a restore that reads the snapshot and leaves the state empty, and loses nothing', async () => {
-  const list = (isAssigned: boolean) => {
-    let words: string[] = [];
+it.each([0, 1, 100])('restores an empty state from a snapshot that is %i bytes longer than its own', async (bytes) => {
+  const idle = (padding: number) => {
+    let jobs: string[] = [];
     return {
-      apply: (command: Uint8Array) => words.push(command.toString()),
-      snapshot: () => encode(JSON.stringify(words)),
-      async restore(snapshot: SnapshotContent) {
-        const read = JSON.parse(await snapshot.text());
-        if (isAssigned) words = read;
-      },
+      apply: () => jobs.length,
+      snapshot: () => encode(JSON.stringify(jobs) + ' '.repeat(padding)),
+      restore: async (snapshot: SnapshotContent) => void (jobs = JSON.parse(await snapshot.text())),
     };
   };
-  const count = await writeSnapshot(list(false));
-  await expect(start(list(false))).rejects.toThrow('still empty');
-  expect(await (await start(list(true))).propose(encode('last'))).toBe(count + 1);
+  await writeSnapshot(idle(bytes));
+  expect(await (await start(idle(0))).propose(encode('last'))).toBe(0);
 });
 
 it('needs no reading of an empty snapshot', async () => {
@@ -195,12 +187,22 @@ it('does not start with a restore that cannot read its snapshot, and names the r
   expect(await node.propose(encode('last'))).toBe(count + 1);
 });
 
-it('a command converts to its text, and its slice is a copy', async () => {
-  const apply = (command: Uint8Array) => [
-    `${command}`,
-    command.subarray(1).toString(),
-    command.slice().buffer.byteLength,
-  ];
-  const node = await start(Object.assign(new WordList(), { apply }));
-  expect(await node.propose(encode('hé'))).toEqual(['hé', 'é', 3]);
+it('the parts of commands that a state keeps are the same after a restart', async () => {
+  const keeper = () => {
+    let parts: Uint8Array[] = [];
+    return {
+      apply: (command: Uint8Array) => parts.push(command.subarray(1)) && `${parts[0]} ${command}`,
+      snapshot: () => serialize(parts),
+      restore: async (snapshot: SnapshotContent) => void (parts = deserialize(await snapshot.bytes())),
+    };
+  };
+  await writeSnapshot(keeper());
+  expect(await (await start(keeper())).propose(encode('hé'))).toBe('ord 0 hé');
+});
+
+it('accepts commands and snapshots from another realm', async () => {
+  const foreign = (text: string): Uint8Array => runInNewContext('Uint8Array').from(encode(text));
+  const list = new WordList();
+  const count = await writeSnapshot(Object.assign(list, { snapshot: () => foreign(JSON.stringify(list.words)) }));
+  expect(await (await start(new WordList())).propose(foreign('last'))).toBe(count + 1);
 });

@@ -1,3 +1,4 @@
+import { isBytes } from '@kontiki/std';
 import { RaftError } from '../../errors.js';
 import { block } from '../encoding/blocks.js';
 import type { SnapshotChunks } from '../replicated-state-machine.js';
@@ -15,7 +16,7 @@ export class CapturedSnapshot implements AsyncIterable<Uint8Array> {
 
   /** Asks for the first chunk now. A generator would otherwise look at the state only when more commands have been applied. */
   constructor(records: Uint8Array, content: SnapshotChunks, onReleased: () => void) {
-    const chunks = content instanceof Uint8Array ? [content] : content;
+    const chunks = isBytes(content) ? [content] : content;
     this.#records = records;
     this.#onReleased = onReleased;
     this.#iterator = Symbol.asyncIterator in chunks ? chunks[Symbol.asyncIterator]() : chunks[Symbol.iterator]();

@@ -1,4 +1,4 @@
-import { copy, crc32c, equals, messageOf } from '@kontiki/std';
+import { copy, equals, isBytes, messageOf } from '@kontiki/std';
 import { RaftError } from '../../errors.js';
 import { invalid } from '../../options.js';
 import type { LogIndex } from '../../types.js';
@@ -16,31 +16,19 @@ interface Usage {
 
 const usages: WeakMap<object, Usage> = new WeakMap();
 
-/** The states of the members that run in this process. */
-const running: Set<MemoryState<unknown>> = new Set();
-
-/** By directory, a checksum of the state that its last member in this process has changed and left. */
-const leftStates: Map<string, string> = new Map();
-const MAX_LEFT_STATES = 1_000;
-
 const REMEDY = 'create a new state machine, with an empty state, for each call of startRaftNode';
 const RESTORE_REMEDY =
   'it must read what stateMachine.snapshot returns. Note that JSON.stringify makes {} of a Map or Set, so pass [...map]';
 const SHARED = `another member uses this stateMachine: ${REMEDY}`;
-const STILL_EMPTY =
-  'stateMachine.restore has read a snapshot with data, and the state is still empty: it must replace the state that ' +
-  'stateMachine.snapshot returns, and not a new variable';
 
 /**
  * A {@link ReplicatedStateMachine} that a member has claimed. A member applies its log from the last snapshot on, so a
- * state that another start has filled would get commands twice. One whose snapshot shows no change may be used again.
+ * state that another start has filled would get commands twice. So an object that was used before is refused, unless its
+ * snapshot shows no change. A new object is never judged by its snapshots.
  */
 export class MemoryState<Result> {
   readonly #stateMachine: ReplicatedStateMachine<Result>;
   readonly #usage: Usage;
-  /** Set if the member has started with an empty state. */
-  #directory: string | undefined;
-  #isUntouched = true;
 
   /** @throws RaftError INVALID_OPTIONS if a member has the state, or has changed it; APPLY_FAILED if `snapshot` gives no bytes */
   constructor(stateMachine: ReplicatedStateMachine<Result>) {
@@ -58,18 +46,12 @@ export class MemoryState<Result> {
       throw invalid(`this stateMachine has applied commands, and would get them again: ${REMEDY}`);
     usage.claims++;
     usages.set(stateMachine, usage);
-    running.add(this);
   }
 
   /** For a start that has no snapshot to replace the state. @throws RaftError INVALID_OPTIONS */
-  checkEmpty(directory: string): void {
+  checkEmpty(): void {
     if (this.#usage.hasRestored && !this.#isInitial())
       throw invalid(`this stateMachine has the snapshot of an earlier start: ${REMEDY}`);
-    const { initial } = this.#usage;
-    // A new object may close over the variables of the old one.
-    if (initial !== undefined && leftStates.get(directory) === checksumOf(initial))
-      throw invalid(`this stateMachine has the state of an earlier start, and would get its commands again: ${REMEDY}`);
-    this.#directory = directory;
   }
 
   /**
@@ -91,9 +73,7 @@ export class MemoryState<Result> {
     );
   }
 
-  apply(command: Uint8Array, index: LogIndex): Result {
-    if (this.#isUntouched && this.#isChangedByOther()) throw invalid(SHARED);
-    this.#isUntouched = false;
+  apply(command: Buffer, index: LogIndex): Result {
     this.#usage.hasApplied = true;
     const result = this.#stateMachine.apply(command, index);
     if (this.#usage.claims > 1 && !this.#isInitial()) throw invalid(SHARED);
@@ -106,14 +86,7 @@ export class MemoryState<Result> {
 
   restore(snapshot: SnapshotContent): Promise<void> {
     this.#usage.hasRestored = true;
-    this.#isUntouched = false;
     return this.#restore(snapshot, 'a snapshot');
-  }
-
-  /** The next snapshot would make the loss permanent. @throws RaftError APPLY_FAILED */
-  checkRestored(snapshotBytes: number): void {
-    if (snapshotBytes > (this.#usage.initial?.length ?? Infinity) && this.#isInitial())
-      throw new RaftError('APPLY_FAILED', STILL_EMPTY);
   }
 
   async #restore(snapshot: SnapshotContent, name: string): Promise<void> {
@@ -128,21 +101,6 @@ export class MemoryState<Result> {
   /** Must be called once, when the member has stopped or its start has failed. */
   release(): void {
     this.#usage.claims--;
-    running.delete(this);
-    const { initial } = this.#usage;
-    if (this.#directory === undefined || initial === undefined) return;
-    const left = copyOfState(this.#stateMachine);
-    if (left === undefined || equals(left, initial)) return;
-    if (leftStates.size >= MAX_LEFT_STATES) leftStates.delete(leftStates.keys().next().value!);
-    leftStates.set(this.#directory, checksumOf(left));
-  }
-
-  /** Whether the state has changed without this member, to that of another one: both close over the same variable. */
-  #isChangedByOther(): boolean {
-    const others = [...running].filter((other) => !other.#isUntouched);
-    if (others.length === 0 || this.#usage.initial === undefined || this.#isInitial()) return false;
-    const own = copyOfState(this.#stateMachine) ?? new Uint8Array();
-    return others.some((other) => equals(own, copyOfState(other.#stateMachine) ?? new Uint8Array()));
   }
 
   #isInitial(): boolean {
@@ -150,10 +108,6 @@ export class MemoryState<Result> {
     const current = initial && copyOfState(this.#stateMachine);
     return initial !== undefined && current !== undefined && equals(current, initial);
   }
-}
-
-function checksumOf(state: Uint8Array): string {
-  return `${state.length} ${crc32c(state)}`;
 }
 
 /**
@@ -173,5 +127,5 @@ export function copyOfState(
   }
   if (content instanceof Promise) content.catch(() => {});
   if (content !== undefined && content !== null) check?.(content);
-  return content instanceof Uint8Array ? copy(content) : undefined;
+  return isBytes(content) ? copy(content) : undefined;
 }

@@ -15,11 +15,10 @@ import type {
   SnapshotChunks,
 } from '../replicated-state-machine.js';
 import { NodeRecords } from '../storage/node-records.js';
-import { withText } from '../text-bytes.js';
 import { CapturedSnapshot } from './captured-snapshot.js';
 import { checkSnapshot } from './check-snapshot.js';
 import type { DiskState } from './disk-state.js';
-import { copyOfState, MemoryState } from './memory-state.js';
+import { copyOfState } from './memory-state.js';
 import { restoreFrom } from './restore-from.js';
 import { StateCopy } from './state-copy.js';
 
@@ -166,13 +165,14 @@ export class NodeStateMachine<Result> implements AsyncStateMachine<unknown> {
 
   #forEachNew(
     entries: readonly Entry[],
-    visit: (id: CommandId, command: Uint8Array, index: LogIndex) => void,
+    visit: (id: CommandId, command: Buffer, index: LogIndex) => void,
   ): readonly Applied<unknown>[] {
     this.index = entries.at(-1)!.index;
     return entries.map(({ index, data }) => {
       if (data.length === 0) return { id: undefined, outcome: undefined };
       const { id, command } = decodeCommand(data);
-      if (this.records.sessions.add(id)) visit(id, copyOf(command), index);
+      // A copy: the state machine may change its command, while the log still sends the entry.
+      if (this.records.sessions.add(id)) visit(id, Buffer.from(command), index);
       return { id: proposalId(id), outcome: undefined };
     });
   }
@@ -209,12 +209,11 @@ export class NodeStateMachine<Result> implements AsyncStateMachine<unknown> {
       this.index = index;
       if (disk !== undefined) await disk.restore(blocks.rest(), index);
       else {
-        const bytes = await restoreFrom(
+        await restoreFrom(
           blocks.rest(),
           (content) => stateMachine.restore(content, index),
           () => copyOfState(stateMachine),
         );
-        if (stateMachine instanceof MemoryState) stateMachine.checkRestored(bytes);
       }
     } finally {
       await blocks.close();
@@ -229,11 +228,6 @@ export class NodeStateMachine<Result> implements AsyncStateMachine<unknown> {
       yield chunk;
     }
   }
-}
-
-/** The state machine may change its command, while the log still sends the entry. Node's pool makes a short copy cheap. */
-function copyOf(command: Uint8Array): Uint8Array {
-  return withText(Buffer.from(command));
 }
 
 function stopped(): RaftError {

@@ -1,7 +1,6 @@
 import { equals } from '@kontiki/std';
 import { RaftError } from '../../errors.js';
 import { SnapshotContent } from '../replicated-state-machine.js';
-import { withText } from '../text-bytes.js';
 
 const UNREAD =
   'stateMachine.restore has returned before it had read the snapshot, so the state is incomplete: make it an async ' +
@@ -11,15 +10,13 @@ const UNREAD =
  * Calls the `restore` of a state machine, and checks that it has read the chunks, or has ended its loop over them.
  *
  * @param currentState  a state that equals the snapshot need not read it
- * @returns the number of bytes that it has read
  * @throws RaftError APPLY_FAILED if it has not; the error of `restore`, or of the chunks
  */
 export async function restoreFrom(
   chunks: AsyncGenerator<Uint8Array, void, undefined>,
   restore: (content: SnapshotContent) => Promise<void> | void,
   currentState: () => Uint8Array | undefined = () => undefined,
-): Promise<number> {
-  let readBytes = 0;
+): Promise<void> {
   let [hasRead, hasReturned, isUnread] = [false, false, false];
   let failure: { readonly error: unknown } | undefined;
   const iterator: AsyncIterableIterator<Uint8Array> = {
@@ -29,10 +26,10 @@ export async function restoreFrom(
         const next = await chunks.next();
         if (hasReturned && next.done !== true && next.value.length > 0) isUnread = true;
         hasRead = true;
-        readBytes += next.value?.length ?? 0;
         // A read that was not awaited never ends: an end would pass a part for the whole, and nobody handles an error.
         if (isUnread) return new Promise<never>(() => {});
-        return next.done === true ? next : { done: false, value: withText(next.value) };
+        if (next.done === true) return next;
+        return { done: false, value: Buffer.from(next.value.buffer, next.value.byteOffset, next.value.length) };
       } catch (error) {
         failure = { error };
         throw error;
@@ -58,5 +55,4 @@ export async function restoreFrom(
   isUnread ||= skippedBytes > 0 && rest?.length !== 0;
   if (failure !== undefined) throw failure.error;
   if (isUnread) throw new RaftError('APPLY_FAILED', UNREAD);
-  return readBytes;
 }

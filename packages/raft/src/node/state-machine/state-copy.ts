@@ -1,4 +1,4 @@
-import { copy } from '@kontiki/std';
+import { copy, isBytes } from '@kontiki/std';
 import type { Scheduler } from '../../driver/ports.js';
 import type { SnapshotChunks } from '../replicated-state-machine.js';
 import { checkChunk } from './check-snapshot.js';
@@ -19,7 +19,7 @@ export class StateCopy implements AsyncIterable<Uint8Array> {
   #failure: { readonly error: unknown } | undefined;
 
   constructor(content: SnapshotChunks, scheduler: Scheduler) {
-    this.taken = this.#take(content instanceof Uint8Array ? [content] : content, scheduler);
+    this.taken = this.#take(isBytes(content) ? [content] : content, scheduler);
   }
 
   async *[Symbol.asyncIterator](): AsyncGenerator<Uint8Array, void, undefined> {

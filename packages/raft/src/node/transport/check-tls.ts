@@ -1,4 +1,5 @@
 import { BlockList, isIP } from 'node:net';
+import { isBytes } from '@kontiki/std';
 import { checker, invalid } from '../../options.js';
 import { parseAddress, type TransportTls } from './sockets.js';
 
@@ -21,7 +22,7 @@ export function checkTls(tls: TransportTls | false | undefined, addresses: reado
       `${exposed} is not a loopback address, and without TLS whoever reaches a member can change its state: pass tls: { ca, cert, key }, or tls: false if the network is private`,
     );
   }
-  const isPem = (part: unknown): boolean => (typeof part === 'string' || part instanceof Uint8Array) && part.length > 0;
+  const isPem = (part: unknown): boolean => (typeof part === 'string' || isBytes(part)) && part.length > 0;
   if (![tls?.ca, tls?.cert, tls?.key].every(isPem))
     throw invalid('tls must be { ca, cert, key } in PEM form, or false');
   checker.options('tls', tls, { ca: true, cert: true, key: true });
