@@ -19,6 +19,8 @@ const NEED_CONTAINERS = ['recover-with-helm.md', 'deploy.md'];
 const UNDO = 'undo-a-change.md';
 /** It is run as the beginning of another guide, which saves starting a cluster. */
 const SET_UP = 'set-up-a-cluster.md';
+/** It has programs instead of commands. The tests of the packages run them. */
+const FOR_LIBRARIES = 'change-a-running-system.md';
 /** Rarer procedures. Guides that recover data or control access are part of every run. */
 const ONLY_THOROUGH = [
   'change-addresses.md',
@@ -52,7 +54,7 @@ const programs = findPrograms();
 const canWatchAlerts = missingPrograms('prometheus promtool curl', programs).length === 0;
 const noMachines = canCreateMachines() ? [] : ['permission to create network namespaces'];
 
-const guides = readdirSync(folder).filter((name) => ![...NEED_CONTAINERS, UNDO, SET_UP].includes(name));
+const guides = readdirSync(folder).filter((name) => ![...NEED_CONTAINERS, UNDO, SET_UP, FOR_LIBRARIES].includes(name));
 const textOf = (name: string): string =>
   readTexts(join(folder, name))
     .map(({ markdown }) => markdown)
