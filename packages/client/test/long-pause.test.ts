@@ -6,6 +6,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { connectGrpc } from '../src/adapters/grpc.js';
 import { endpointOf } from '../src/endpoints/endpoint.js';
 import { connectGrpcJs } from '../src/grpc-js/transport.js';
+
 import type { ConnectingTransport } from '../src/transport.js';
 import { bytes, text } from './support/calls.js';
 import { EchoServer } from './support/echo-server.js';
@@ -37,7 +38,7 @@ describe.each([
     const clock = { ...systemClock, monotonic: () => systemClock.monotonic() + pausedMs };
     const endpoint = endpointOf(`127.0.0.1:${(balancer.address() as AddressInfo).port}`, false);
     const options = { tls: undefined, keepalive: { timeMs: 60_000, timeoutMs }, clock };
-    const transport = connectTo(endpoint, options) as ConnectingTransport;
+    const transport = connectTo(endpoint, options) as Required<ConnectingTransport>;
     onTestFinished(async () => {
       for (const socket of links.flat()) socket.destroy();
       await transport.close();
