@@ -1,4 +1,4 @@
-import { Buffer } from 'node:buffer';
+import type { Buffer } from 'node:buffer';
 import { concat, type Synchronous } from '@kontiki/std';
 import type { LogIndex } from '../types.js';
 
@@ -116,7 +116,7 @@ export class SnapshotContent implements AsyncIterable<Uint8Array> {
     const chunks: Uint8Array[] = [];
     for await (const chunk of this) chunks.push(chunk);
     // Not from Node's pool, so that a typed array over its `buffer` has only the snapshot.
-    return Buffer.from(concat(chunks).buffer);
+    return globalThis.Buffer.from(concat(chunks).buffer);
   }
 
   async text(): Promise<string> {

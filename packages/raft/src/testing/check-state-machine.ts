@@ -1,5 +1,3 @@
-import { inspect, isDeepStrictEqual } from 'node:util';
-import { deserialize, serialize } from 'node:v8';
 import {
   AssertionError,
   assert,
@@ -35,6 +33,9 @@ export async function checkStateMachine<M extends Machine>(
   assert(Array.isArray(commands), 'checkStateMachine needs an array of commands');
   for (const command of commands) checkBytes(command, 'a command');
   checkOptionNames('checkStateMachine', options, { read: CALLBACK });
+  // No imports, so that the other test tools can be bundled without Node.
+  const { inspect, isDeepStrictEqual } = process.getBuiltinModule('node:util');
+  const { deserialize, serialize } = process.getBuiltinModule('node:v8');
   const expected = new Map<string, unknown>();
   let run = 'without a snapshot';
 
