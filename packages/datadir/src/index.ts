@@ -1,5 +1,5 @@
 /** The files of a member: its directory, log, tables and snapshots, and the conversion of etcd's. */
-export { bumpRevision, DEFAULT_REVISION_BUMP, discardLog } from './database/bump-revision.js';
+export { bumpRevision, DEFAULT_REVISION_BUMP, discardLog, raisedRevision } from './database/bump-revision.js';
 export {
   type FoundDatabase,
   type FoundDatabases,

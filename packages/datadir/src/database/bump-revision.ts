@@ -8,8 +8,23 @@ import { assert, EMPTY } from '@kontiki/std';
 import type { RaftLog, RecoveredRaftLog } from '../log/raft-log.js';
 import { MetaTable } from '../tables/meta.js';
 
-/** What a recovery adds to the revision by default. It is fixed, so that members that are restored apart agree. */
+/** What members that are restored apart add to the revision. It is fixed, so that they agree. */
 export const DEFAULT_REVISION_BUMP = 1_000_000_000;
+
+const CLOCK_EPOCH_MS = Date.UTC(2027, 0);
+/** More than a cluster writes. */
+const REVISIONS_PER_MS = 100;
+/** Clients in Lua print 14 digits. The clock gets there in 2058. */
+const MAX_CLOCK_REVISION = 1e14 - 1e12;
+
+/**
+ * The revision after a recovery that one machine decides. It follows the clock, so it is also above the revisions of
+ * earlier recoveries from the same data, of which that data has no trace.
+ */
+export function raisedRevision(current: number, nowMs: number): number {
+  const byClock = Math.floor(nowMs - CLOCK_EPOCH_MS) * REVISIONS_PER_MS;
+  return byClock > current && byClock < MAX_CLOCK_REVISION ? byClock : current + DEFAULT_REVISION_BUMP;
+}
 
 /**
  * Gives a database the same rows as a restore with this revision would, durably. The next store compacts it.

@@ -1,5 +1,6 @@
 /** The tools for snapshots and stopped members, which `kontikictl` uses and `kontiki/offline` publishes. */
 
+export { raisedRevision } from '../database/bump-revision.js';
 export { OfflineError, type OfflineErrorCode } from '../errors.js';
 export type { CommandOptions, Phase, Progress } from '../progress.js';
 export { type DefragmentOptions, type DefragmentResult, defragment } from './defragment.js';
