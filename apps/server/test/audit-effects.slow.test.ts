@@ -66,7 +66,7 @@ it('lists every written key, in several lines if necessary', async () => {
   expect(lines.at(-1)).toMatchObject({ revision: 2, part: lines.length, parts: lines.length });
 });
 
-it('records a write that was applied although its client got NoSpace', async () => {
+it('records exactly the writes that were applied while the quota was reached', async () => {
   const stored: number[] = [];
   const lines = await linesOf(async ({ kv }) => {
     await Promise.all(Array.from({ length: 60 }, (_, i) => kv.put({ key: key(`k${i}`), value: new Uint8Array(4000) })));

@@ -6,7 +6,7 @@ import { MvccError } from '@kontiki/mvcc';
 import type { Applied, AsyncStateMachine, ConfState, Entry, MembershipChange, Snapshot } from '@kontiki/raft';
 import { applyRequest, applyWrite, type Reply, type Request, RequestError, type WriteReply } from '@kontiki/rules';
 import { revisionHeader } from '@kontiki/rules/internal';
-import { AppliedOverQuotaError, ServerError } from '../errors.js';
+import { ServerError } from '../errors.js';
 import { applyAlarm } from './alarm.js';
 import { AppliedPosition } from './applied-position.js';
 import { applyChecks } from './apply-checks.js';
@@ -187,10 +187,9 @@ export class ServerStateMachine implements AsyncStateMachine<Outcome> {
       const cost = costOf(request);
       const admitted = cost === 0 || quota.admits(cost);
       const reply = this.#handle(request, index);
-      if (admitted) return reply;
-      // As in etcd, the request is applied but the client gets an error.
-      this.#ports.onOverQuota();
-      throw new AppliedOverQuotaError(reply);
+      // The quota is this member's own, so it decides neither the effect of an entry nor its outcome.
+      if (!admitted) this.#ports.onOverQuota();
+      return reply;
     });
   }
 

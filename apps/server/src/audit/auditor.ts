@@ -67,7 +67,7 @@ export interface MethodAudit {
    */
   ended(call: CompletedCall, request: unknown, code: number, revision: number | undefined, response?: unknown): void;
   /** Records a unary call with its effect. @param revision  of the store after the request */
-  executed(call: CompletedCall, request: unknown, code: number, revision: number, result: Executed): void;
+  executed(call: CompletedCall, request: unknown, revision: number, result: Executed): void;
   openStream(): StreamAudit;
 }
 
@@ -109,7 +109,7 @@ export class Auditor {
       if (!this.#reads && !isRejected && isRead(request)) return;
       const result = Object.entries(errors.GrpcCode).find(([, number]) => number === code)?.[0] ?? String(code);
       const described = subject(result);
-      const isRefusal = result !== 'OK' && !UNCERTAIN_RESULTS.has(result) && described.outcome !== 'changed';
+      const isRefusal = result !== 'OK' && !UNCERTAIN_RESULTS.has(result);
       this.#log.record({ method, user: by?.user, from: peer, result, revision, isRefusal, ...described });
     };
     return {
@@ -126,12 +126,12 @@ export class Auditor {
         // The header of any response has the latest revision, whoever has made it.
         record(call, request, code, subject, isReadMethod ? revision : undefined);
       },
-      executed(call, request, code, revision, result) {
+      executed(call, request, revision, result) {
         const effect = effectOf?.(request as never, result);
         const hasChanged = effect !== undefined && effect.written.length > 0;
         const outcome = effect && (hasChanged ? 'changed' : 'unchanged');
         const subject: CallSubject = { outcome, keys: [], ...effect, target: describe(request, result).target };
-        record(call, request, code, () => subject, hasChanged ? revision : undefined);
+        record(call, request, errors.GrpcCode.OK, () => subject, hasChanged ? revision : undefined);
       },
       openStream() {
         const requests = new StreamRequests(describe);

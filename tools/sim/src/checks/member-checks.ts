@@ -1,4 +1,4 @@
-import { hexId, NOSPACE } from '@kontiki/cluster';
+import { hexId } from '@kontiki/cluster';
 import { decodeRequest } from '@kontiki/datadir';
 import { all } from '@kontiki/mvcc';
 import type { Applied, AsyncStateMachine, Entry, LogWriter, Message, RecoveredLog } from '@kontiki/raft';
@@ -7,9 +7,6 @@ import type { Process } from '../world/host.js';
 import type { ClusterChecks } from './cluster-checks.js';
 import { bytesIn } from './held-bytes.js';
 import { versionOf } from './key-model.js';
-
-/** As in etcd, a member that exceeds its quota before there is an alarm applies the write, and reports this error. */
-const NO_SPACE = 'NoSpace';
 
 /** Follows one process of a member through its ports, and tells the checks of the cluster what it does. */
 export class MemberChecks {
@@ -126,8 +123,7 @@ export class MemberChecks {
     const isFirst = last.index > raft.committed.last;
     for (const entry of entries) raft.applied(this.#id, entry, this.#member.leadership.term);
     if (isFirst) {
-      const reported = errorOf(applied[0]?.outcome);
-      const error = reported === NO_SPACE && !this.#member.alarms.has(NOSPACE) ? undefined : reported;
+      const error = errorOf(applied[0]?.outcome);
       raft.commits(last, this.#cluster.fewestVoters);
       const request = last.data.length > 0 ? decodeRequest(last.data) : undefined;
       if (request !== undefined) model.apply(request, error);
@@ -139,7 +135,7 @@ export class MemberChecks {
       if (builtBytes > 0) world.fail('bounded memory', `${host.name} builds results of ${builtBytes} bytes in apply`);
       const errors = applied.flatMap(({ outcome }) => errorOf(outcome) ?? []);
       const expected = entries.flatMap(({ index }) => results[index]!.error ?? []);
-      if (!agree(errors, expected))
+      if (errors.join() !== expected.join())
         world.fail('equal members', `${host.name} rejects entries with [${errors}], others with [${expected}]`);
     }
     this.#checkRevision(last.index);
@@ -190,12 +186,6 @@ export class MemberChecks {
       `${this.#process.host.name} has revision ${revision} after entry ${index}, not ${expected}`,
     );
   }
-}
-
-/** Whether a member's errors are the expected ones, apart from further ones for its own quota. */
-function agree(errors: readonly string[], expected: readonly string[]): boolean {
-  const others = (all: readonly string[]): string => all.filter((error) => error !== NO_SPACE).join();
-  return errors.length >= expected.length && others(errors) === others(expected);
 }
 
 /** The code of the error in an outcome of the server's state machine. */

@@ -6,7 +6,6 @@ import { type AccessRule, type Reply, ruleOf } from '@kontiki/rules';
 import type { Clock } from '@kontiki/std';
 import type { Authorizer, CallAuthorization } from '../../admission/authorization.js';
 import type { Auditor, MethodAudit } from '../../audit/auditor.js';
-import { AppliedOverQuotaError } from '../../errors.js';
 import type { MethodMetrics, RpcMetrics } from '../diagnostics/metrics.js';
 import type { RefusalLog } from '../diagnostics/refusal-log.js';
 import type { SlowRequestLog } from '../diagnostics/slow-request-log.js';
@@ -203,15 +202,14 @@ class GrpcUnaryCall extends GrpcCall implements UnaryCall {
     if (this.#isSlow(tookMs)) this.#logSlow(tookMs, source.byteLength, source.summary);
   }
 
-  executed(revision: number, result: object, code: number = errors.GrpcCode.OK): void {
+  executed(revision: number, result: object): void {
     this.#isAudited = true;
-    this.#method.audit?.executed(this, this.#request, code, revision, result);
+    this.#method.audit?.executed(this, this.#request, revision, result);
   }
 
   fail(error: unknown): void {
     this.#hasFailed = true;
     const { code, message } = toRpcError(error);
-    if (error instanceof AppliedOverQuotaError) this.executed(error.reply.header?.revision ?? 0, error.reply, code);
     this.#method.refusals?.record(error, this.#method.method.path, this.#raw.peer, this.by?.user);
     this.#raw.fail(code, message, this.#method.errorTrailers?.get(message));
     const tookMs = this.#finished(code, undefined);
