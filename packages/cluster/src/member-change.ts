@@ -14,6 +14,8 @@ interface MemberJson extends Marks {
   readonly name?: string;
   readonly clientURLs?: readonly string[];
   readonly isPromote?: boolean;
+  /** Only in an entry of Kontiki that adds a learner. */
+  readonly maxLearners?: number | undefined;
 }
 
 /** The fields of a member that only Kontiki has. */
@@ -40,7 +42,7 @@ export function parseMember(id: bigint, text: string): Member {
 /** Returns etcd's JSON of a member. */
 export function describeMember(
   member: Member,
-  more: { readonly isPromote?: true; readonly clusterIdentity?: string | undefined } = {},
+  more: Pick<MemberJson, 'isPromote' | 'maxLearners'> & { readonly clusterIdentity?: string | undefined } = {},
 ): string {
   const json: MemberJson = {
     peerURLs: member.peerUrls,
@@ -67,7 +69,7 @@ export function encodeMemberChange(id: bigint, change: MemberChange): Membership
       return single(
         change.member.isLearner ? 'addLearner' : 'addVoter',
         change.member.id,
-        describeMember(change.member),
+        describeMember(change.member, { maxLearners: change.maxLearners }),
       );
     case 'promote': {
       const member: Member = { ...empty, id: change.id, ...(change.isUnasked && { wasAutoPromoted: true }) };
@@ -96,5 +98,6 @@ export function decodeMemberChange(change: MembershipChange): MemberChange | und
   if (action === 'update') return { kind: 'update', id, peerUrls: json.peerURLs ?? [] };
   if (json.isPromote === true)
     return { kind: 'promote', id, ...(json.wasAutoPromoted === true && { isUnasked: true }) };
-  return { kind: 'add', member: parseMember(id, context) };
+  const { maxLearners } = json;
+  return { kind: 'add', member: parseMember(id, context), ...(maxLearners !== undefined && { maxLearners }) };
 }

@@ -22,6 +22,7 @@ const member: fc.Arbitrary<Member> = fc.record({
 });
 const change: fc.Arbitrary<MemberChange> = fc.oneof(
   { weight: 3, arbitrary: member.map((added) => ({ kind: 'add', member: added }) as const) },
+  fc.record({ kind: fc.constant('add' as const), member, maxLearners: fc.nat(2) }),
   id.map((of) => ({ kind: 'promote', id: of }) as const),
   id.map((of) => ({ kind: 'remove', id: of }) as const),
   fc.tuple(id, urls).map(([of, peerUrls]) => ({ kind: 'update', id: of, peerUrls }) as const),
@@ -70,7 +71,8 @@ function expectedRejection(
   if (proposed.kind === 'add') {
     if (known.length > 0) return 'MemberExist';
     if (clash) return 'PeerURLExist';
-    return proposed.member.isLearner && all.filter((one) => one.isLearner).length >= max ? 'TooManyLearners' : 'none';
+    const limit = proposed.maxLearners ?? max;
+    return proposed.member.isLearner && all.filter((one) => one.isLearner).length >= limit ? 'TooManyLearners' : 'none';
   }
   if (known.length === 0) return 'MemberNotFound';
   if (proposed.kind === 'promote' && !known[0]!.isLearner) return 'MemberNotLearner';

@@ -21,7 +21,8 @@ export interface Member {
 
 /** Membership change in a log entry. */
 export type MemberChange =
-  | { readonly kind: 'add'; readonly member: Member }
+  /** `maxLearners` is the limit of the proposer. etcd and releases up to 0.7.0 neither write nor read it. */
+  | { readonly kind: 'add'; readonly member: Member; readonly maxLearners?: number | undefined }
   /** A learner becomes a voter. */
   | { readonly kind: 'promote'; readonly id: bigint; readonly isUnasked?: true }
   | { readonly kind: 'remove'; readonly id: bigint; readonly rebuild?: RebuildPlan }
@@ -64,7 +65,6 @@ export interface MemberStore {
  */
 export class Membership {
   readonly #store: MemberStore;
-  readonly #maxLearners: number;
   #members: Map<bigint, Member> = new Map();
   #hasLearners = false;
   #removed: Set<bigint> = new Set();
@@ -77,15 +77,14 @@ export class Membership {
   #onClusterVersion: (version: string) => void = () => {};
   readonly #onChange: (() => void)[] = [];
 
-  /** @param maxLearners  must be equal on every member */
+  /** @param maxLearners  of this member; it decides only on additions that name no limit */
   constructor(
     readonly clusterId: bigint,
     store: MemberStore,
     saved: PersistedMembership,
-    maxLearners = 1,
+    readonly maxLearners: number = 1,
   ) {
     this.#store = store;
-    this.#maxLearners = maxLearners;
     this.#load(saved);
   }
 
@@ -156,7 +155,8 @@ export class Membership {
       if (member !== undefined) return 'MemberExist';
       if (this.#isUrlUsed(change.member.peerUrls, id)) return 'PeerURLExist';
       const learners = this.list().filter(({ isLearner }) => isLearner).length;
-      return change.member.isLearner && learners >= this.#maxLearners ? 'TooManyLearners' : undefined;
+      const { maxLearners = this.maxLearners } = change;
+      return change.member.isLearner && learners >= maxLearners ? 'TooManyLearners' : undefined;
     }
     if (member === undefined) return 'MemberNotFound';
     if (change.kind === 'promote') return member.isLearner ? undefined : 'MemberNotLearner';

@@ -1,6 +1,7 @@
 import type { Passwords } from '@kontiki/auth';
-import { createIdentity } from '@kontiki/cluster';
+import { createIdentity, type MemberChange } from '@kontiki/cluster';
 import { Lessor } from '@kontiki/lease';
+import type { Reply } from '@kontiki/rules';
 import { Consensus } from '../consensus/consensus.js';
 import { LeaseForwarder } from '../consensus/lease-forwarder.js';
 import { Proposer } from '../consensus/propose.js';
@@ -12,8 +13,9 @@ import type { MemberParts, Parts } from '../member-parts.js';
 import { Candidacies, DEFAULT_PRIORITY } from '../membership/candidacy.js';
 import { EtcdMembers } from '../membership/etcd-members.js';
 import { EventLoopProbe } from '../membership/event-loop-probe.js';
+import { LearnerLimit } from '../membership/learner-limit.js';
 import { MembershipChanges } from '../membership/membership-changes.js';
-import { Rebuilds } from '../membership/rebuilds.js';
+import { Rebuilds, type RebuildsOptions } from '../membership/rebuilds.js';
 import type { MemoryGuard } from '../memory/memory-guard.js';
 import type { MemberSnapshots } from '../storage/snapshots.js';
 import { acquireIdentity } from './acquire-identity.js';
@@ -171,13 +173,28 @@ function createProcedures(
     connectedSince: (id) => transport.activeSince(id),
     request: async ({ peerUrls }) => (await remote.status(peerUrls, options.member.electionMs)).candidacy ?? {},
   });
+  const learnerLimit = new LearnerLimit({
+    memberId: storage.memberId,
+    membership,
+    async reportOf(member) {
+      const { maxLearners, version } = await remote.status(member.peerUrls, VERSION_TIMEOUT_MS);
+      if (maxLearners !== undefined) return { followsEntries: true, maxLearners };
+      const asked = version.startsWith('etcd') ? undefined : dependencies.maxLearnersOf?.(member);
+      // Its client addresses may be closed to this member.
+      return { followsEntries: false, maxLearners: await asked?.catch(() => undefined) };
+    },
+    readBarrier,
+    logger: logger('cluster'),
+  });
+  const change = (wanted: MemberChange): Promise<Reply> =>
+    learnerLimit.propose(wanted, (limited) => proposer.proposeChange(limited));
   const members = new MembershipChanges({
     candidacies,
     memberId: storage.memberId,
     membership,
     leadership,
     driver,
-    proposer,
+    change,
     links: transport,
     sha1,
     clock,
@@ -244,7 +261,7 @@ function createProcedures(
     }),
     members,
     candidacies,
-    rebuilds: startRebuilds(context, inputs, members),
+    rebuilds: startRebuilds(context, inputs, members, { change, hasRoomFor: (each) => learnerLimit.hasRoomFor(each) }),
     users,
   };
 }
@@ -253,16 +270,17 @@ function startRebuilds(
   { dependencies, onStop }: StartContext,
   inputs: ProcedureInputs,
   members: MembershipChanges,
+  changes: Pick<RebuildsOptions, 'change' | 'hasRoomFor'>,
 ): Rebuilds {
   const { clock, remote, sha1, logger } = dependencies;
-  const { consensus, clusterTrouble, proposer, storage, tables, raft } = inputs;
+  const { consensus, clusterTrouble, storage, tables, raft } = inputs;
   const rebuilds = new Rebuilds({
     memberId: storage.memberId,
     membership: tables.membership,
     isHealthy: async (id) => members.isConnectedSteadily(id) && clusterTrouble.isHealthy(id),
     isLeader: () => raft.leadership.isLeader,
     readBarrier: () => consensus.readBarrier(),
-    change: (change) => proposer.proposeChange(change),
+    ...changes,
     readinessOf: ({ peerUrls }) =>
       remote.rejoinReadiness(peerUrls, storage.database.sizeInUseBytes(), VERSION_TIMEOUT_MS),
     sha1,

@@ -72,6 +72,8 @@ export interface MemberPorts {
   readonly remote: PeerClientPort;
   /** Asks whether another member serves clients. Must never reject. Absent if clients have no connections to refuse. */
   readonly servesClients?: (member: ClusterMember) => Promise<boolean>;
+  /** Asks a member whose status lacks it; may reject. Absent if all members are of this release. */
+  readonly maxLearnersOf?: (member: ClusterMember) => Promise<number | undefined>;
   /** Absent if members have no client URLs to ask. */
   readonly listClientsAt?: ListClientsAt;
   /** Replaces host names in URLs by IP addresses. A URL whose host cannot be resolved is returned unchanged. */
@@ -156,7 +158,7 @@ export interface PeerClientPort {
   status(
     peerUrls: readonly string[],
     timeoutMs: number,
-  ): Promise<Pick<MemberStatus, 'trouble' | 'version' | 'candidacy' | 'enforcesQuotas'>>;
+  ): Promise<Pick<MemberStatus, 'trouble' | 'version' | 'candidacy' | 'enforcesQuotas' | 'maxLearners'>>;
   identity(peerUrls: readonly string[], timeoutMs: number): Promise<IdentityReport>;
   reachesMajority(peerUrls: readonly string[], without: bigint, timeoutMs: number): Promise<boolean>;
   announceRestoredAlone(peerUrls: readonly string[], ownUrl: string, timeoutMs: number): Promise<void>;

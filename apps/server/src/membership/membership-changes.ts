@@ -8,12 +8,12 @@ import {
   type Sha1,
 } from '@kontiki/cluster';
 import type { RaftDriver } from '@kontiki/raft';
+import type { Reply } from '@kontiki/rules';
 import { type Clock, pause } from '@kontiki/std';
 import type { MembersReply } from '../apply/cluster.js';
 import type { Outcome } from '../apply/state-machine.js';
 import { asLeader, callLeader, type LeaderCallOptions } from '../consensus/call-leader.js';
 import type { Leadership } from '../consensus/leadership.js';
-import type { Proposer } from '../consensus/propose.js';
 import { type Condition, ServerError } from '../errors.js';
 import type { MemberChangeMetrics } from '../observability/server-metrics.js';
 import { type Candidacies, DEFAULT_PRIORITY } from './candidacy.js';
@@ -31,7 +31,8 @@ export interface MembershipChangesOptions extends LeaderCallOptions {
   readonly membership: Membership;
   readonly leadership: Leadership;
   readonly driver: RaftDriver<Outcome>;
-  readonly proposer: Proposer;
+  /** Proposes a change, and resolves when it is applied. */
+  change(change: MemberChange): Promise<Reply>;
   readonly links: Links;
   readonly candidacies: Candidacies;
   readonly sha1: Sha1;
@@ -276,7 +277,7 @@ export class MembershipChanges {
   }
 
   async #change(change: MemberChange): Promise<readonly Member[]> {
-    const { members } = (await this.#options.proposer.proposeChange(change)) as MembersReply;
+    const { members } = (await this.#options.change(change)) as MembersReply;
     return members;
   }
 

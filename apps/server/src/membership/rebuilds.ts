@@ -30,6 +30,8 @@ export interface RebuildsOptions {
   /** Resolves when every entry committed before this call is applied on this member. */
   readBarrier(): Promise<void>;
   change(change: MemberChange): Promise<unknown>;
+  /** Whether the limit of learners allows one more. */
+  hasRoomFor(learner: Member): Promise<boolean>;
   /** Asks a member. Rejects if it does not respond, or does not know the question. */
   readinessOf(member: Member): Promise<RejoinReadiness>;
   readonly sha1: Sha1;
@@ -138,7 +140,7 @@ export class Rebuilds {
   }
 
   async #addMissing(): Promise<void> {
-    const { membership, readBarrier, change, logger } = this.#options;
+    const { membership, readBarrier, change, hasRoomFor, logger } = this.#options;
     // This member may be replaying a log in which the rebuild has ended long ago.
     await readBarrier();
     const rebuild = this.#missing();
@@ -147,7 +149,7 @@ export class Rebuilds {
     const member: Member = { id: replacementId, peerUrls, isLearner: true, name: '', clientUrls: [] };
     // If read replicas take all places for learners, a voter returns as a voter. The cluster is then as available as
     // with that member down.
-    const isLearner = !isVoter || membership.rejectionOf({ kind: 'add', member }) !== 'TooManyLearners';
+    const isLearner = !isVoter || (await hasRoomFor(member));
     if (!isLearner && missingForNewVoter(membership.voters(), await this.#askVoters(id)).length > 0) {
       throw new ServerError('Unhealthy');
     }

@@ -4,6 +4,7 @@ import { memberStatusOf } from './status.js';
 const member = {
   consensus: { raft: () => ({ commit: 0, followers: [] }) },
   database: { sizeBytes: () => 0, sizeInUseBytes: () => 0 },
+  membership: { maxLearners: 1 },
   trouble: { any: false },
   candidacies: { own: {} },
 } as unknown as Parameters<typeof memberStatusOf>[0];

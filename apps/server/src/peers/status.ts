@@ -21,6 +21,8 @@ export interface MemberStatus {
   readonly candidacy?: Candidacy;
   /** Absent for etcd, and for releases without prefix quotas. */
   readonly enforcesQuotas?: true;
+  /** Absent for etcd, and for releases that ignore the limit in an entry that adds a learner. */
+  readonly maxLearners?: number;
 }
 
 type Expiry = Omit<Lifetime, 'key'>;
@@ -29,7 +31,7 @@ type Expiry = Omit<Lifetime, 'key'>;
 export const STATUS_PATH = '/members/status';
 
 export function memberStatusOf(
-  member: Parts<'consensus' | 'database' | 'trouble' | 'candidacies'>,
+  member: Parts<'consensus' | 'database' | 'trouble' | 'candidacies' | 'membership'>,
   lifetimes: readonly Lifetime[] = [],
 ): MemberStatus {
   // If a certificate ends with its CA, the CA is reported, because its warning begins earlier.
@@ -41,6 +43,7 @@ export function memberStatusOf(
   return {
     version: KONTIKI_VERSION,
     enforcesQuotas: true,
+    maxLearners: member.membership.maxLearners,
     sizeBytes: member.database.sizeBytes(),
     usedBytes: member.database.sizeInUseBytes(),
     lags: Object.fromEntries(followers.map(({ id, match }) => [hexId(id), Math.max(0, commit - match)])),
@@ -69,6 +72,7 @@ export function parseStatus({
   expiry,
   candidacy,
   enforcesQuotas,
+  maxLearners,
 }: Readonly<Record<string, unknown>>): MemberStatus | undefined {
   if (typeof version !== 'string' || !isCount(sizeBytes) || !isCount(usedBytes)) return undefined;
   if (typeof lags !== 'object' || lags === null || !Object.values(lags).every(isCount)) return undefined;
@@ -78,6 +82,7 @@ export function parseStatus({
     usedBytes,
     lags: lags as Readonly<Record<string, number>>,
     ...(enforcesQuotas === true && { enforcesQuotas: true as const }),
+    ...(isCount(maxLearners) && { maxLearners }),
     ...(isExpiry(expiry) && { expiry: expiryOf(expiry) }),
     ...(candidacy !== undefined && { candidacy: parseCandidacy(candidacy) }),
   };

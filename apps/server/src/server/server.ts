@@ -18,6 +18,7 @@ import { RecordingLogger } from '../observability/recording-logger.js';
 import { routesBehindGate } from './behind-gate.js';
 import { advertiseBoundPorts, type BoundUrls } from './bound-ports.js';
 import { openClientRelay } from './open-client-relay.js';
+import { openLimitProbe } from './open-limit-probe.js';
 import { checkFilePermissions, openPeerNetwork, openTlsAndListeners } from './open-network.js';
 import { openSelfReport } from './open-self-report.js';
 import { openServiceProbe } from './open-service-probe.js';
@@ -117,6 +118,7 @@ export async function startServer(
     const ports = {
       ...systemPorts(modules, peerSide.peerNetwork, logger),
       servesClients: openServiceProbe(context, network.tls),
+      maxLearnersOf: openLimitProbe(context, network.tls),
       listClientsAt: openClientRelay(context, network.tls),
     };
     const plain = listenersOf(context, network, peerSide);
