@@ -20,10 +20,10 @@ import { SlowestRequests } from '../rpc/diagnostics/slowest-requests.js';
 import { createRpcServer, type RpcServer } from '../rpc/server.js';
 import { ClientTable } from '../rpc/services/clients/client-table.js';
 import type { SearchAudit } from '../rpc/services/clients/find-authors.js';
+import type { Waiters } from '../rpc/services/locks/waiters.js';
 import { createServices, RPC_OVERHEAD_BYTES } from '../rpc/services/services.js';
 import { RecentRevisions } from '../rpc/services/usage/recent-revisions.js';
 import { isMemberBlocked } from './blocked-member.js';
-import { GRACE_MS } from './frontends.js';
 import type { StartContext } from './start-context.js';
 
 /** The gRPC services, and who may call them. */
@@ -45,6 +45,7 @@ export function openRpc(
   member: LocalMember,
   availability: Availability,
   eventLoop: EventLoop,
+  waiters: Waiters,
   hasInvalidCertificateFiles: () => boolean,
 ): Rpc {
   const scheduler = new RangeScheduler({
@@ -57,14 +58,6 @@ export function openRpc(
   const recentRevisions = new RecentRevisions(member.store, clock);
   onStopped(async () => recentRevisions.close());
   const shares = sharesOf(options.limits.memoryBudgetBytes);
-  let isAbortingCalls = false;
-  // This step runs before the frontends close, so its timer ends before theirs.
-  onStop(async () => {
-    const timer = clock.after(GRACE_MS, () => {
-      isAbortingCalls = true;
-    });
-    onStopped(async () => timer.cancel());
-  });
   const clients = new ClientTable(member, clock);
   const auditSearch: Rpc['auditSearch'] = { search: async () => '{}' };
   const services = createServices(member, options, {
@@ -74,7 +67,7 @@ export function openRpc(
     listClientsAt,
     hasInvalidCertificateFiles,
     onStop: (callback) => onStop(async () => callback()),
-    isAbortingCalls: () => isAbortingCalls,
+    waiters,
     clock,
     scheduler,
     plans: new PlanSender({

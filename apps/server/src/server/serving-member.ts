@@ -19,6 +19,8 @@ import { publishMember, republishLostAttributes } from '../membership/publish-me
 import { logAuthentication, logMembers } from '../observability/events.js';
 import { routesForOwnCluster } from '../peers/identity.js';
 import { peerApiRoutes } from '../peers/routes.js';
+import { Waiters } from '../rpc/services/locks/waiters.js';
+import { GRACE_MS } from './frontends.js';
 import { openGateWhenReady } from './open-gate.js';
 import { openRpc, type Rpc } from './open-rpc.js';
 import type { StartContext } from './start-context.js';
@@ -70,7 +72,8 @@ export async function startServingMember(
   const dependencies = createMemberDependencies(options, ports, { logger, metrics, scheduler });
   const member = await openLocalMember(options, dependencies);
   onStop(() => member.stop());
-  onStop(() => listeners.close());
+  const waiters = new Waiters(ports.clock);
+  onStop(() => waiters.stopDuring(listeners.close(), GRACE_MS));
   onStop(() => transferLeadershipBeforeStop(context, ports, member));
   logMembers(member.membership, member.consensus.memberId, logger.named('cluster'));
   checkSettingsAfterReplay(context, member);
@@ -87,6 +90,7 @@ export async function startServingMember(
     member,
     availability,
     scheduler,
+    waiters,
     () => listeners.hasInvalidCertificateFiles?.() ?? false,
   );
   const endpoints = createEndpointDependencies(member, gate, metrics, logger.named('http'));

@@ -11,7 +11,7 @@ import { chunkReader, connectTo, grpcReader, webSocketReader } from '../watch-re
 const key = Buffer.from('key');
 
 it.each(['builtin', 'grpc-js'])(
-  'before an orderly stop, only watchers that asked for progress get it, and a waiter keeps its key: %s',
+  'before an orderly stop, only watchers that asked for progress get it, and waiters leave no key: %s',
   async (engine) => {
     const server = await ServerProcess.start({ kind: 'kontiki', flags: [`--grpc-engine=${engine}`] });
     onTestFinished(() => server.dispose());
@@ -41,15 +41,14 @@ it.each(['builtin', 'grpc-js'])(
     const progressOf = (lines: readonly string[]) => lines.filter((line) => line.startsWith('no events'));
     await expect.poll(() => asking.map(progressOf)).toEqual(asking.map(() => ['no events at 5']));
     expect(others.flatMap(progressOf)).toEqual([]);
-    for (const each of waiting) expect(await each).toMatchObject({ ok: false });
+    for (const each of waiting) expect(await each).toMatchObject({ ok: false, code: 14 });
 
-    // One waiter revokes its lease, and the other repeats its call.
     await server.startAgain();
     const again = clientOf(server.endpoint);
-    await ok(again.lease.leaseRevoke({ ID: 2n }));
+    expect((await ok(again.kv.range(locks))).kvs).toMatchObject([{ lease: 1n }]);
     await ok(again.lock.unlock({ key: held.key }));
     await ok(again.lock.lock({ name, lease: 3n }));
-    expect((await ok(again.kv.range(locks))).kvs).toMatchObject([{ lease: 3n, createRevision: 5 }]);
+    expect((await ok(again.kv.range(locks))).kvs).toMatchObject([{ lease: 3n }]);
   },
 );
 

@@ -29,6 +29,7 @@ import { CandidateTurns } from './locks/candidate-turns.js';
 import type { Methods } from './locks/delegated-calls.js';
 import { electionService } from './locks/election.js';
 import { lockService } from './locks/lock.js';
+import type { Waiters } from './locks/waiters.js';
 import { limitUsage } from './maintenance/limit-usage.js';
 import { maintenanceService } from './maintenance/maintenance.js';
 import { quotasService } from './quotas.js';
@@ -61,8 +62,7 @@ export interface ServiceDependencies {
   hasInvalidCertificateFiles(): boolean;
   /** See `WatchServiceOptions`. */
   onStop(callback: () => void): void;
-  /** See `Services`. */
-  isAbortingCalls(): boolean;
+  readonly waiters: Waiters;
   readonly metrics: Pick<ServerMetrics, 'service' | 'watch' | 'lease' | 'onScrape'>;
 }
 
@@ -77,7 +77,7 @@ export function createServices(
   const status = new ServingStatus(dependencies.availability);
   const delegated = {
     methods,
-    isAbortingCalls: dependencies.isAbortingCalls,
+    waiters: dependencies.waiters,
     longEvents: new LongEvents(),
     abandonedKeys: new AbandonedKeys(member, logger),
   };

@@ -68,28 +68,65 @@ export class Candidate {
   }
 
   /**
-   * Resolves when this candidate is the oldest, with the header of a revision at which that is true. Deletes the key if
-   * it fails, unless the member stops: the client may then get the lock with the same key at another member.
+   * Resolves when this candidate is the oldest, with the header of a revision at which that is true. Deletes the key
+   * before it fails.
    * @param deletedError  thrown if the key was deleted, for example because its lease has expired
+   * @throws ServerError Stopped if the member stops; RpcError
    */
   async waitUntilOldest(
     { createRevision, place }: Omit<CandidateKey, 'before'>,
     deletedError: Condition,
   ): Promise<rpc.ResponseHeader> {
+    const { key, lease } = this;
+    const calls = this.#calls;
+    const { waiters } = calls;
+    const waiter = { createRevision, dismiss: () => calls.cancel() };
+    waiters.add(waiter);
     try {
-      for (let known = place; ; known = undefined) {
-        const { header, exists, ahead } = known ?? (await this.#candidates.placeOf({ key: this.key, createRevision }));
-        if (!exists) throw new ServerError(deletedError);
-        if (ahead === undefined) return header;
-        await this.#waitForDeletion([this.key, ahead], header.revision + 1);
+      for (place ??= await this.#candidates.placeOf({ key, createRevision }); ;) {
+        if (!place.exists) throw new ServerError(deletedError);
+        if (place.ahead === undefined) return place.header;
+        await this.#waitForDeletion([key, place.ahead], place.header.revision + 1);
+        place = await this.#candidates.placeOf({ key, createRevision });
       }
     } catch (error) {
-      if (this.#calls.isAborted) throw error;
-      const { key, lease } = this;
-      await deleteKey(this.#calls.detached, key, createRevision).catch((failure: unknown) =>
-        this.#calls.abandonedKeys.delete({ key, lease, ownRevision: this.#ownRevision }, failure),
-      );
-      throw error;
+      const isGone = place?.exists === false;
+      // A stop also cancels calls whose clients have not given up.
+      const hasGivenUp = calls.isCancelled && !waiters.areDismissed;
+      try {
+        if (isGone || hasGivenUp) await deleteKey(calls.detached, key, createRevision);
+        else {
+          const header = await this.#withdraw(createRevision, place?.ahead);
+          if (header !== undefined) return header;
+        }
+      } catch (failure) {
+        await calls.abandonedKeys.delete({ key, lease, ownRevision: this.#ownRevision }, failure);
+      }
+      throw waiters.areDismissed && !isGone ? new ServerError('Stopped') : error;
+    } finally {
+      waiters.delete(waiter);
+    }
+  }
+
+  /**
+   * Deletes the key of a call that the member ends. Its client may repeat the call at another member, and win there with
+   * the same key, before this delete has its turn in the log. So the delete has the condition that the key still waits.
+   * @param ahead  an older candidate, if one is known
+   * @returns the header of a revision at which this candidate is the oldest; `undefined` if its key is gone
+   */
+  async #withdraw(createRevision: number, ahead: Uint8Array | undefined): Promise<rpc.ResponseHeader | undefined> {
+    const { key } = this;
+    const calls = this.#calls.detached;
+    const candidates = new Candidates(calls, this.#candidates.name);
+    for (;;) {
+      if (ahead !== undefined) {
+        const { succeeded } = await deleteKey(calls, key, createRevision, existsSince(ahead, createRevision));
+        if (succeeded) return undefined;
+      }
+      const place = await candidates.placeOf({ key, createRevision });
+      if (!place.exists) return undefined;
+      if (place.ahead === undefined) return place.header;
+      ahead = place.ahead;
     }
   }
 
@@ -115,10 +152,15 @@ export class Candidate {
   }
 }
 
-/** Deletes the key of a candidate unless it has been created again. */
-export function deleteKey(calls: DelegatedCalls, key: Uint8Array, createRevision: number): Promise<rpc.TxnResponse> {
+/** Deletes the key of a candidate unless it has been created again. @param conditions  must hold too */
+export function deleteKey(
+  calls: DelegatedCalls,
+  key: Uint8Array,
+  createRevision: number,
+  conditions: readonly rpc.Compare[] = [],
+): Promise<rpc.TxnResponse> {
   return calls.ask(txn, {
-    compare: [createdAt(key, createRevision)],
+    compare: [createdAt(key, createRevision), ...conditions],
     success: [{ request: { $case: 'requestDeleteRange', value: { key } } }],
   });
 }
@@ -152,4 +194,14 @@ function createdAt(key: Uint8Array, revision: number): rpc.Compare {
     targetUnion: { $case: 'createRevision', value: revision },
     rangeEnd: new Uint8Array(0),
   };
+}
+
+/** The conditions that a key has a lease, and has existed since `revision` or longer. */
+function existsSince(key: Uint8Array, revision: number): rpc.Compare[] {
+  const { LESS, NOT_EQUAL } = rpc.Compare_CompareResult;
+  const { LEASE: target } = rpc.Compare_CompareTarget;
+  return [
+    { ...createdAt(key, revision + 1), result: LESS },
+    rpc.Compare.fromPartial({ result: NOT_EQUAL, target, key, targetUnion: { $case: 'lease', value: 0n } }),
+  ];
 }

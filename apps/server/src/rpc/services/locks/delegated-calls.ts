@@ -18,6 +18,7 @@ import {
 } from '../../calls/in-process-call.js';
 import type { Call } from '../../service.js';
 import type { AbandonedKeys } from './abandoned-keys.js';
+import type { Waiters } from './waiters.js';
 
 /** The method handlers by path. */
 export type Methods = ReadonlyMap<string, Method>;
@@ -28,8 +29,7 @@ export interface Services {
   methods(): Methods;
   readonly longEvents: LongEvents;
   readonly abandonedKeys: AbandonedKeys;
-  /** Whether the member stops, and no longer waits for its open calls. */
-  isAbortingCalls(): boolean;
+  readonly waiters: Waiters;
 }
 
 const { GrpcCode } = errors;
@@ -49,16 +49,24 @@ export interface WatchedEvents extends Pick<rpc.WatchResponse, 'header' | 'event
 export class DelegatedCalls {
   readonly #services: Services;
   readonly #caller: Call;
-  readonly #cancelled: AbortSignal | undefined;
+  readonly #cancelled: AbortController | undefined;
 
   /** @param options.outlive  do not cancel the calls when the caller disconnects */
   constructor(services: Services, caller: Call, options: { readonly outlive?: boolean } = {}) {
     this.#services = services;
     this.#caller = caller;
     if (options.outlive === true) return;
-    const cancelled = new AbortController();
-    caller.onCancel(() => cancelled.abort());
-    this.#cancelled = cancelled.signal;
+    this.#cancelled = new AbortController();
+    caller.onCancel(() => this.cancel());
+  }
+
+  /** Cancels the open calls and all later ones, as if the caller had disconnected. */
+  cancel(): void {
+    this.#cancelled?.abort();
+  }
+
+  get isCancelled(): boolean {
+    return this.#cancelled?.signal.aborted === true;
   }
 
   /** The same calls, but not cancelled when the caller disconnects. For cleaning up. */
@@ -70,9 +78,8 @@ export class DelegatedCalls {
     return this.#services.abandonedKeys;
   }
 
-  /** See {@link Services.isAbortingCalls}. */
-  get isAborted(): boolean {
-    return this.#services.isAbortingCalls();
+  get waiters(): Waiters {
+    return this.#services.waiters;
   }
 
   /** @throws RpcError */
@@ -164,9 +171,9 @@ export class DelegatedCalls {
 
   /** Calls `callback` when the caller disconnects. @returns removes the callback */
   #onCancel(callback: () => void): () => void {
-    if (this.#cancelled?.aborted === true) callback();
-    this.#cancelled?.addEventListener('abort', callback, { once: true });
-    return () => this.#cancelled?.removeEventListener('abort', callback);
+    if (this.isCancelled) callback();
+    this.#cancelled?.signal.addEventListener('abort', callback, { once: true });
+    return () => this.#cancelled?.signal.removeEventListener('abort', callback);
   }
 }
 
