@@ -6,7 +6,7 @@ import { connect } from 'node:http2';
 import { request } from 'node:https';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { json } from 'node:stream/consumers';
+import { json, text } from 'node:stream/consumers';
 import { election, health, lock, rpc } from '@kontiki/proto';
 import { Authority, Client, type ClientTls, freePorts, type Identity, type Reply } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -93,6 +93,28 @@ describe('a certificate', () => {
     expect(await list({ 'grpcgateway-accept': '*/*' })).toBe(ANONYMOUS);
     holder.close();
   });
+});
+
+it('the metrics name the users of certificates only to an administrator who asks for that', async () => {
+  const namesAlice = async (commonName: string, port: number, path: string): Promise<boolean> => {
+    const tls = showing(await authority.issue({ commonName }));
+    const asked = request({ host: '127.0.0.1', port, path, agent: false, servername: '', ...tls }).end();
+    const metrics = await text((await once(asked, 'response'))[0]);
+    expect(metrics).toMatch(/client_certificate_expiry_timestamp_seconds\{name="[^"]/);
+    return metrics.includes('alice');
+  };
+  const alice = new Client(`127.0.0.1:${ports[0]}`, showing(await authority.issue({ commonName: 'alice' })));
+  await alice.auth.authStatus({});
+  const [, http, monitoring] = ports as [number, number, number];
+  const named = [
+    await namesAlice('root', http, '/metrics?names=true'),
+    // As through a proxy.
+    await namesAlice('root', http, '/metrics'),
+    await namesAlice('reader', http, '/metrics?names=true'),
+    await namesAlice('reader', monitoring, '/metrics?names=true'),
+  ];
+  alice.close();
+  expect(named).toEqual([true, false, false, false]);
 });
 
 it('the self-report shows warnings and settings only to administrators', async () => {

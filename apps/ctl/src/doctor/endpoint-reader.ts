@@ -11,6 +11,7 @@ import { Exit } from '../process/exit.js';
 import { Log } from '../process/log.js';
 import { failedWith, isServerError } from '../session/error-kinds.js';
 import { type Deadline, get } from '../session/http.js';
+import { METRICS_WITH_NAMES } from '../session/metrics.js';
 import { Session } from '../session/session.js';
 import type { Settings } from '../session/settings.js';
 import { commandLineFacts, metricsFacts, versionFacts } from './http-facts.js';
@@ -63,7 +64,7 @@ export class EndpointReader implements AsyncDisposable {
     const calling = this.#callAll(options, pointless.signal);
     // TLS handshakes are expensive for a member that is short of CPU time, so what does not change is read once.
     const [metrics, { version, variables, certificate }] = await Promise.all([
-      get(url, '/metrics', tls, deadline),
+      get(url, METRICS_WITH_NAMES, tls, deadline),
       this.#constants ?? this.#readConstants(deadline),
     ]);
     const httpFailure = metrics.failure && (await checkScheme(url, metrics.failure, deadline));

@@ -1,5 +1,5 @@
 import type { Expiry } from '@kontiki/diagnosis';
-import { fetchMetrics, type Metrics, seriesOf } from './metrics.js';
+import { fetchMetrics, METRICS_WITH_NAMES, type Metrics, seriesOf } from './metrics.js';
 import type { Settings } from './settings.js';
 
 /** What only a member of Kontiki tells about its certificates. */
@@ -28,7 +28,7 @@ export interface MemberMetrics {
 
 /** Expiries and clients are empty for etcd. @throws Error if the member does not answer */
 export async function readMemberMetrics(url: string, tls: Settings['tls'], timeoutMs: number): Promise<MemberMetrics> {
-  return memberMetricsOf(await fetchMetrics(url, tls, timeoutMs));
+  return memberMetricsOf(await fetchMetrics(url, tls, timeoutMs, METRICS_WITH_NAMES));
 }
 
 export function memberMetricsOf(metrics: Metrics): MemberMetrics {

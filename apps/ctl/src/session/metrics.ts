@@ -5,11 +5,19 @@ import type { Settings } from './settings.js';
 /** The metrics of a server by their names; those with labels added up, and each as `name{labels}` too. */
 export type Metrics = ReadonlyMap<string, number>;
 
+/** With authentication, a member tells the names of its clients only at this path, and only to root. */
+export const METRICS_WITH_NAMES = '/metrics?names=true';
+
 /** @throws Error when the endpoint has no metrics for us */
-export async function fetchMetrics(endpoint: string, tls: Settings['tls'], timeoutMs?: number): Promise<Metrics> {
+export async function fetchMetrics(
+  endpoint: string,
+  tls: Settings['tls'],
+  timeoutMs?: number,
+  path = '/metrics',
+): Promise<Metrics> {
   const url = endpointUrl(endpoint, tls !== undefined);
   const deadline = timeoutMs === undefined ? {} : { signal: AbortSignal.timeout(timeoutMs) };
-  const { body, failure } = await get(url, '/metrics', /^(https|unixs):/.test(url) ? tls?.() : undefined, deadline);
+  const { body, failure } = await get(url, path, /^(https|unixs):/.test(url) ? tls?.() : undefined, deadline);
   if (body === undefined) throw new Error(failure?.message);
   return parseMetrics(body);
 }

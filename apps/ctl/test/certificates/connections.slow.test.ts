@@ -22,7 +22,7 @@ async function check(metrics: (id: number, asked: number) => string, isByFolder 
     let asked = 0;
     const tls = { cert: bench.read(`c/m${i + 1}/member.crt`), key: bench.read(`c/m${i + 1}/member.key`) };
     return createServer(tls, ({ url }, response) => {
-      response.setHeader('Connection', 'close').end(url === '/metrics' ? metrics(i + 1, asked++) : '');
+      response.setHeader('Connection', 'close').end(url?.startsWith('/metrics') ? metrics(i + 1, asked++) : '');
     }).listen(port, '127.0.0.1');
   });
   await Promise.all(servers.map((server) => once(server, 'listening')));

@@ -134,7 +134,7 @@ async function perform(action: Action, parts: AutopilotParts): Promise<unknown> 
     case 'end':
       return consensus.endAlarm(action.id, action.alarm);
     case 'defragment':
-      return quota.unlessDiskFull(() => database.defragment());
+      return quota.unlessDiskFull(() => database.defragment({ quick: true }));
     case 'hand-over':
     case 'prefer':
     case 'leave':

@@ -1,16 +1,20 @@
 import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
-import { type HttpHandler, textResponse } from '@kontiki/daemon/http';
+import { type HttpHandler, type HttpRequest, textResponse } from '@kontiki/daemon/http';
 import { Semaphore } from '@kontiki/std';
 import type { ScrapeScope, ServerMetrics } from '../observability/server-metrics.js';
 import { negotiateMetricsFormat } from './metrics-format.js';
 
 const compress = promisify(gzip);
 
-/** `/metrics`, for any method as in etcd. Compressed if the client accepts gzip. */
+/**
+ * `/metrics`, for any method as in etcd. Compressed if the client accepts gzip.
+ * @param isAdministrator  is asked only for `?names=true`, which a proxy never sends with its own certificate
+ */
 export function metricsHandler(
   metrics: Pick<ServerMetrics, 'scrape' | 'expose' | 'exposeProtobuf'>,
-  scope?: ScrapeScope,
+  usualScope?: ScrapeScope,
+  isAdministrator?: (request: HttpRequest) => Promise<boolean>,
 ): HttpHandler {
   // One at a time: each compression holds its text and 300 KB of zlib's.
   const compressions = new Semaphore(1);
@@ -18,6 +22,8 @@ export function metricsHandler(
     const { inFlight, handled } = metrics.scrape;
     inFlight.add(1);
     try {
+      const showsNames = isAdministrator && request.query.get('names') === 'true' && (await isAdministrator(request));
+      const scope = showsNames ? 'administrator' : usualScope;
       const { protobuf, contentType } = negotiateMetricsFormat(request.headers.accept);
       const expose = (): string | Uint8Array => (protobuf ? metrics.exposeProtobuf(scope) : metrics.expose(scope));
       const headers = { 'Content-Type': contentType };

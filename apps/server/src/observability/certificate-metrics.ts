@@ -3,16 +3,20 @@ import type { TlsHandshaker } from '@kontiki/daemon/tls';
 
 /** Clients choose how many names there are. Further ones are counted as `other`. */
 const MAX_CLIENT_NAMES = 100;
-/** Metrics need no login, so a client is named only when its certificate is about to expire. */
+/** A client has its own series only when its certificate is about to expire. */
 const NAMED_BEFORE_EXPIRY_MS = 30 * 86_400_000;
 
 type Side = Pick<TlsHandshaker, 'lifetimes' | 'clients' | 'hasInvalidFiles'> | undefined;
 
-/** Replaces the series about certificates by those of this moment. */
+/**
+ * Replaces the series about certificates by those of this moment.
+ * @param showsNames  whether the reader may learn the common names of clients, which are the names of users
+ */
 export function collectCertificates(
   family: (name: string) => MetricFamily,
   sides: { readonly client: Side; readonly peer: Side },
   nowMs: number,
+  showsNames: boolean,
 ): void {
   const starts = family('kontiki_server_certificate_start_timestamp_seconds');
   const expiries = family('kontiki_server_certificate_expiry_timestamp_seconds');
@@ -26,7 +30,7 @@ export function collectCertificates(
       expiries.value(side, kind, name, key).set(untilMs / 1000);
     }
   }
-  collectClientExpiries(family, sides.client, nowMs);
+  collectClientExpiries(family, sides.client, nowMs, showsNames);
   // The names of users are shown only while they are needed: to see who has not changed to a new CA.
   const authorities = (sides.client?.lifetimes() ?? []).filter(({ kind }) => kind === 'ca');
   if (authorities.length === 0) return;
@@ -34,18 +38,25 @@ export function collectCertificates(
   for (const { ca, name } of sides.client!.clients()) {
     if (authorities.length === 1 && ca === authorities[0]!.key) continue;
     if (names.size < MAX_CLIENT_NAMES) names.add(name);
-    connections.value(ca, names.has(name) ? name : 'other').add();
+    connections.value(ca, !showsNames ? '(hidden)' : names.has(name) ? name : 'other').add();
   }
 }
 
 /** For each name, the certificate that expires first. Clients that are not named share the empty name. */
-function collectClientExpiries(family: (name: string) => MetricFamily, side: Side, nowMs: number): void {
+function collectClientExpiries(
+  family: (name: string) => MetricFamily,
+  side: Side,
+  nowMs: number,
+  showsNames: boolean,
+): void {
   const starts = family('kontiki_server_client_certificate_start_timestamp_seconds');
   const expiries = family('kontiki_server_client_certificate_expiry_timestamp_seconds');
   for (const each of [starts, expiries]) each.clear();
   const labels = new Set<string>();
   for (const { name, fromMs, untilMs } of [...(side?.clients() ?? [])].sort((a, b) => a.untilMs - b.untilMs)) {
-    const label = untilMs - nowMs < NAMED_BEFORE_EXPIRY_MS && labels.size < MAX_CLIENT_NAMES ? name : '';
+    // In a shared series, a short-lived certificate would conceal one that needs an alert.
+    const shown = showsNames ? name : `(hidden, until ${new Date(untilMs).toISOString()})`;
+    const label = untilMs - nowMs < NAMED_BEFORE_EXPIRY_MS && labels.size < MAX_CLIENT_NAMES ? shown : '';
     if (labels.has(label)) continue;
     labels.add(label);
     starts.value(label).set(fromMs / 1000);

@@ -155,5 +155,5 @@ export interface ServerMetrics {
   close(): void;
 }
 
-/** Who can read a scrape: every client at a client URL (the default), or whoever reaches `--listen-metrics-urls`. */
-export type ScrapeScope = 'clients' | 'monitoring';
+/** Who reads a scrape: any client at a client URL (the default), root there, or whoever reaches `--listen-metrics-urls`. */
+export type ScrapeScope = 'clients' | 'administrator' | 'monitoring';

@@ -3,7 +3,6 @@ import { restrictDataDirectory } from '@kontiki/datadir';
 import { createDialer } from '@kontiki/rafthttp';
 import { systemClock } from '@kontiki/std/node';
 import { PeerNetwork } from '../member/peer-network.js';
-import { collectCertificates } from '../observability/certificate-metrics.js';
 import { Frontends } from './frontends.js';
 import { warnOfReadableKeys } from './readable-keys.js';
 import { openListeners, type ServerListeners } from './server-listeners.js';
@@ -29,10 +28,9 @@ export async function checkFilePermissions({ options, logger }: StartContext): P
 }
 
 /** Binds all addresses. Connections wait until `listeners.serve` names the server for their kind. */
-export async function openTlsAndListeners({ options, logger, metrics, onStop }: StartContext): Promise<Network> {
+export async function openTlsAndListeners({ options, logger, onStop }: StartContext): Promise<Network> {
   const tls = await openServerTls(options, logger);
   onStop(async () => tls.close());
-  metrics.onScrape((family) => collectCertificates(family, tls, systemClock.now()));
   const listeners = await openListeners(options, tls, logger);
   const frontends = new Frontends(listeners, systemClock, logger.named('http'));
   onStop(() => frontends.close());

@@ -12,9 +12,12 @@ import { consoleRoutes } from '../console/routes.js';
 import { gatewayRoutes, maxJsonBytes } from '../gateway/gateway.js';
 import { createMemberPageGuard } from '../http/foreign-pages.js';
 import { limitsHandler } from '../http/limits.js';
+import { metricsHandler } from '../http/metrics.js';
+import { isAdministrator } from '../http/report-access.js';
 import { clientRoutes } from '../http/routes.js';
 import type { PreloadedModules } from '../member/preload.js';
 import { sharesOf } from '../memory/shares.js';
+import { collectCertificates } from '../observability/certificate-metrics.js';
 import { logServing } from '../observability/events.js';
 import { kontikictlCommand } from '../observability/kontikictl-command.js';
 import { AuditRequests } from '../peers/audit-requests.js';
@@ -39,7 +42,7 @@ const CONSOLE_OFF =
 const STATUS_TIMEOUT_MS = 1000;
 
 export function listenersOf(
-  { options }: Pick<StartContext, 'options'>,
+  context: Pick<StartContext, 'options' | 'metrics'>,
   { tls, frontends }: Network,
   { peerNetwork, routes }: PeerSide,
 ): Listeners {
@@ -47,8 +50,11 @@ export function listenersOf(
     serve({ peers, metrics }, member) {
       for (const [path, handler] of peers) routes.set(path, handler);
       peerNetwork.open(member);
+      context.metrics.onScrape((family, scope) =>
+        collectCertificates(family, tls, systemClock.now(), scope === 'administrator' || !member.auth.enabled),
+      );
       // No login applies to these addresses.
-      const guard = createMemberPageGuard(options, () => false);
+      const guard = createMemberPageGuard(context.options, () => false);
       frontends.serveHttp('metrics', frontends.openHttp({ routes: metrics, access: undefined, guard }));
     },
     hasInvalidCertificateFiles: () => [tls.client, tls.peer].some((side) => side?.hasInvalidFiles),
@@ -60,9 +66,10 @@ export function listenersOf(
 export function serveClients(
   { options, logger }: StartContext,
   { tls, listeners, frontends }: Network,
-  { member, rpc: { server: rpc, clients }, gate, availability, endpoints }: ServingMember,
+  { member, rpc: { server: rpc, clients, logs }, gate, availability, endpoints }: ServingMember,
   further: Routes,
 ): void {
+  const access = { member, gate, authorizer: logs.authorizer, isRootPassword: async () => false, clock: systemClock };
   const { corsOrigins, hostWhitelist, jsonGateway, clientHttpUrls } = options.listening;
   const shares = sharesOf(options.limits.memoryBudgetBytes);
   const gateway = (): Routes =>
@@ -88,6 +95,7 @@ export function serveClients(
     pauseMs: () => member.memory?.garbagePauseMs() ?? 0,
     routes: new Map([
       ...clientRoutes(endpoints),
+      ['/metrics', metricsHandler(endpoints.metrics, 'clients', (request) => isAdministrator(access, request))],
       ['/limits', limitsHandler(clientLimitsOf(options))],
       ...(jsonGateway ? gateway() : []),
       ...further,

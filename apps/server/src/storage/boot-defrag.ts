@@ -19,6 +19,6 @@ export async function defragmentAtBoot(database: Database, thresholdMegabytes: n
     return;
   }
   logger.info('defragmenting', sizes());
-  await database.defragment();
+  await database.defragment({ quick: true });
   logger.info('defragmented', sizes());
 }

@@ -8,8 +8,8 @@ import { timed } from './timed.js';
 export interface Database {
   sizeBytes(): number;
   sizeInUseBytes(): number;
-  /** Frees the disk space of deleted data. */
-  defragment(): Promise<void>;
+  /** Frees the disk space of deleted data. See `Backend.defragment`. */
+  readonly defragment: Backend['defragment'];
   /** CRC-32C over all tables, without the keys in `LOCAL_KEYS`. */
   hash(): Promise<number>;
 }
@@ -33,11 +33,11 @@ export function databaseOf(backend: Backend, clock: Clock, metrics: DatabaseMetr
     sizeBytes: () => backend.sizeBytes(),
     // The backend estimates it as an average; the API has an integer.
     sizeInUseBytes: () => Math.round(backend.sizeInUseBytes()),
-    async defragment() {
+    async defragment(options) {
       metrics.defragInflight.set(1);
       defragmenting++;
       try {
-        await timed(clock, [metrics.defragSeconds], () => backend.defragment());
+        await timed(clock, [metrics.defragSeconds], () => backend.defragment(options));
       } finally {
         if (--defragmenting === 0) metrics.defragInflight.set(0);
       }

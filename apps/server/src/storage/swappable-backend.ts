@@ -56,8 +56,8 @@ export class SwappableBackend implements MemberBackend {
   readView(): Promise<HeldReadView> {
     return this.#current.readView();
   }
-  defragment(): Promise<void> {
-    return this.#current.defragment();
+  defragment(...args: Parameters<FileBackend['defragment']>): Promise<void> {
+    return this.#current.defragment(...args);
   }
   saveIndexCache(...args: Parameters<FileBackend['saveIndexCache']>): Promise<void> {
     return this.#current.saveIndexCache(...args);

@@ -1,3 +1,6 @@
+import { type Backend, MvccStore } from '@kontiki/mvcc';
+import { readMarks } from '@kontiki/mvcc/internal';
+import { systemClock } from '@kontiki/std/node';
 import { type CommandOptions, Meter } from '../progress.js';
 import { findDataDirectory } from './data-directory.js';
 import { nodeHost } from './host.js';
@@ -37,9 +40,18 @@ export async function defragment(options: DefragmentOptions): Promise<Defragment
   return withStoppedMember('rewrite', options, async ({ backend }) => {
     const sizeBytesBefore = backend.sizeBytes();
     onStart(sizeBytesBefore);
+    await finishCompaction(backend);
     const meter = new Meter(options, 'write', backend.sizeInUseBytes());
     await backend.defragment();
     meter.finish();
     return { sizeBytesBefore, sizeBytesAfter: backend.sizeBytes() };
   });
+}
+
+/** A member that stops during a compaction leaves some of the compacted versions for its next start. */
+async function finishCompaction(backend: Backend): Promise<void> {
+  const { scheduled = -1, finished = -1 } = readMarks(backend);
+  if (scheduled <= finished) return;
+  const store = await MvccStore.open({ backend, clock: systemClock, compactionPauseMs: 0 });
+  await store.compacted().finally(() => store.close());
 }

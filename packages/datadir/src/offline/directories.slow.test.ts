@@ -127,6 +127,28 @@ describe('a data directory of Kontiki', () => {
   });
 });
 
+it('defragment leaves no compacted value, also if the member has stopped during the compaction', async () => {
+  const dataDirectory = join(folder, 'secret');
+  const served = await writeMemberDirectory(dataDirectory, async (store) => {
+    store.put('password', Buffer.from('hunter2'));
+    store.put('password', Buffer.from('another'));
+    // A reader keeps the compaction from removing anything.
+    store.planned.reader(2);
+    store.compact(store.revision);
+    return store.revision;
+  });
+  const before = await hashKv({ path: dataDirectory });
+  await defragment({ dataDirectory });
+  const database = join(dataDirectory, 'member/snap/kontiki-db');
+  const holding = (text: string) =>
+    readdirSync(database).some((name) => readFileSync(join(database, name)).includes(text));
+  expect([holding('hunter2'), holding('another')]).toEqual([false, true]);
+  expect(await hashKv({ path: dataDirectory })).toMatchObject({
+    compactRevision: served,
+    hashRevision: before.hashRevision,
+  });
+});
+
 describe('a data directory of etcd', () => {
   const original = join(folder, 'etcd');
   let copies = 0;

@@ -146,8 +146,11 @@ export interface Backend extends BackendContent {
   sizeBytes(): number;
   /** The same without dropped, deleted and replaced data. */
   sizeInUseBytes(): number;
-  /** Reclaims free space, concurrently with reads and writes. */
-  defragment(): Promise<void>;
+  /**
+   * Reclaims free space, concurrently with reads and writes.
+   * @param options.quick  may leave dropped data where removing it would free little
+   */
+  defragment(options?: { readonly quick?: boolean }): Promise<void>;
   /**
    * Saves an index of the history, so that the next open need not rebuild it. It replaces the one before when the promise resolves, and may
    * be lost at any time. Absent: indexes are not saved.

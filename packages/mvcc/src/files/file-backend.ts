@@ -274,9 +274,10 @@ export class FileBackend implements Backend, AsyncClosable {
     }
   }
 
-  async defragment(): Promise<void> {
+  async defragment(options?: { readonly quick?: boolean }): Promise<void> {
+    checkOptionNames('defragment', options, { quick: true });
     await this.#enqueueCommit({ startSegment: true });
-    await this.#collector.rewriteAll();
+    await this.#collector.rewriteAll(options?.quick === true);
   }
 
   /** Commits, because the process may end next, without a call of {@link close}. */

@@ -1,5 +1,6 @@
 import { Deferred } from '@kontiki/std';
 import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Backend } from '../../backend/backend.js';
 import { openMemoryBackend } from '../../testing/memory-backend.js';
@@ -35,6 +36,51 @@ it('preserves all other versions, over many memory pages', async () => {
   await reopened.close();
 });
 
+it('leaves no dropped version and no replaced row in any file, however few they are', async () => {
+  const step = fc.tuple(fc.constantFrom('add', 'add', 'drop', 'row', 'reopen', 'defragment'), fc.nat(20_000));
+  await fc.assert(
+    fc.asyncProperty(fc.array(step, { maxLength: 40, size: 'max' }), async (steps) => {
+      const disk = new MemoryFileSystem();
+      const options = { clock: new ManualClock(), segmentBytes: 50_000 };
+      let backend = await openMemoryBackend(options, disk);
+      const live = new Map<number | 'row', string>();
+      const gone: string[] = [];
+      const forget = (name: number | 'row'): void => {
+        if (live.has(name)) gone.push(live.get(name)!);
+        live.delete(name);
+      };
+      for (const [i, [kind, size]] of [...steps, ['defragment', 0] as const].entries()) {
+        const text = `<secret ${i}>`;
+        if (kind === 'add') {
+          live.set(backend.history.next, text);
+          backend.history.add(i + 2, 0, false, text.length + size).set(Buffer.from(text.padEnd(text.length + size)));
+        } else if (kind === 'drop') {
+          const ordinal = [...live.keys()][size % live.size];
+          if (typeof ordinal !== 'number') continue;
+          backend.history.drop(ordinal);
+          forget(ordinal);
+        } else if (kind === 'row') {
+          forget('row');
+          live.set('row', text);
+          backend.put('users', Buffer.from('root'), Buffer.from(text));
+          await backend.commit();
+        } else if (kind === 'reopen') {
+          await backend.close();
+          backend = await openMemoryBackend(options, disk);
+        } else {
+          await options.clock.until(backend.defragment());
+          const files = disk.paths().map((path) => Buffer.from(disk.contents(path)));
+          expect(gone.filter((each) => files.some((file) => file.includes(each)))).toEqual([]);
+        }
+      }
+      for (const [ordinal, text] of live)
+        if (ordinal !== 'row') expect(String(Buffer.from(backend.history.read(ordinal)))).toContain(text);
+      await backend.close();
+    }),
+    { numRuns: 50 },
+  );
+});
+
 it('removes replaced files before it is closed', async () => {
   const disk = new MemoryFileSystem();
   const backend = await openMemoryBackend({ clock: new ManualClock() }, disk);
@@ -42,8 +88,14 @@ it('removes replaced files before it is closed', async () => {
   await backend.commit();
   for (let ordinal = 1; ordinal <= 50; ordinal++) backend.history.drop(ordinal);
   const removed = new Deferred<void>();
-  disk.before = ({ kind }) => (kind === 'remove' ? removed.promise : undefined);
-  await backend.defragment();
+  const removing = new Deferred<void>();
+  disk.before = ({ kind }) => {
+    if (kind !== 'remove') return undefined;
+    removing.resolve();
+    return removed.promise;
+  };
+  void backend.defragment();
+  await removing.promise;
   let isClosed = false;
   const closed = backend.close().then(() => (isClosed = true));
   for (let turns = 0; turns < 20; turns++) await new Promise((resolve) => setImmediate(resolve));

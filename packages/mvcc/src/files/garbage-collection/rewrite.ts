@@ -39,9 +39,14 @@ export function segmentsToRewrite(segments: readonly Segment[], segmentBytes: nu
   return undefined;
 }
 
-/** @returns the complete segments with a noticeable amount of garbage */
-export function segmentsWithGarbage(segments: readonly Segment[]): readonly Segment[] {
-  return segments.slice(0, -1).filter(({ sizeBytes, garbageBytes }) => garbageBytes > Math.max(sizeBytes / 50, 4096));
+/**
+ * @param isQuick  only those with a noticeable amount
+ * @returns the complete segments with garbage: dropped versions, or the rows of tables, which may have been replaced
+ */
+export function segmentsWithGarbage(segments: readonly Segment[], isQuick: boolean): readonly Segment[] {
+  return segments
+    .slice(0, -1)
+    .filter(({ sizeBytes, garbageBytes }) => garbageBytes > (isQuick ? Math.max(sizeBytes / 50, 4096) : 0));
 }
 
 export interface RewriteOptions {

@@ -82,12 +82,13 @@ export class SegmentGarbageCollector {
     });
   }
 
-  /** Rewrites every complete segment with garbage. */
-  rewriteAll(): Promise<void> {
+  /** Rewrites every complete segment with garbage, and removes the old files that nobody reads. */
+  rewriteAll(isQuick: boolean): Promise<void> {
     return this.#enqueue(async () => {
-      for (const segment of segmentsWithGarbage(this.#history.segments)) {
+      for (const segment of segmentsWithGarbage(this.#history.segments, isQuick)) {
         if (this.#history.segments.includes(segment)) await this.#rewrite([segment]);
       }
+      await this.#removing;
     });
   }
 
