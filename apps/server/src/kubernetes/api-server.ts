@@ -27,6 +27,7 @@ interface ApiObject {
     readonly resourceVersion: string;
     readonly generation?: number;
     readonly creationTimestamp: string;
+    readonly deletionTimestamp?: string;
     readonly labels?: Readonly<Record<string, string>>;
     readonly annotations?: Readonly<Record<string, string>>;
   };
@@ -117,13 +118,27 @@ export class ApiServer {
    * @throws ApiError also if Kubernetes has not seen the latest change of the StatefulSet yet
    */
   async replacePod(): Promise<boolean> {
-    const path = `${this.#core}/pods/${this.#names.pod(this.#names.ordinal)}`;
-    const [set, { metadata }] = await Promise.all([this.#call('GET', this.#statefulSet), this.#call('GET', path)]);
+    const { pod, isOutdated } = await this.#readPod();
+    if (isOutdated === undefined) throw new ApiError('the StatefulSet has only just changed');
+    if (isOutdated) await this.#call('DELETE', this.#pod, { preconditions: { uid: pod.metadata.uid } });
+    return isOutdated;
+  }
+
+  /** Whether a rolling update replaces this pod. */
+  async isUpdating(): Promise<boolean> {
+    const { set, isOutdated } = await this.#readPod();
+    if (set.metadata.deletionTimestamp !== undefined || set.spec!.updateStrategy?.type !== 'RollingUpdate')
+      return false;
+    // Kubernetes terminates the pods before it records the revision that it updates to.
+    return isOutdated ?? true;
+  }
+
+  /** `isOutdated` is `undefined` until Kubernetes has recorded the latest change of the StatefulSet. */
+  async #readPod(): Promise<{ set: ApiObject; pod: ApiObject; isOutdated: boolean | undefined }> {
+    const [set, pod] = await Promise.all([this.#call('GET', this.#statefulSet), this.#call('GET', this.#pod)]);
     const { observedGeneration, updateRevision } = set.status ?? {};
-    if (observedGeneration !== set.metadata.generation) throw new ApiError('the StatefulSet has only just changed');
-    if (metadata.labels?.['controller-revision-hash'] === updateRevision) return false;
-    await this.#call('DELETE', path, { preconditions: { uid: metadata.uid } });
-    return true;
+    const isOutdated = pod.metadata.labels?.['controller-revision-hash'] !== updateRevision;
+    return { set, pod, isOutdated: observedGeneration === set.metadata.generation ? isOutdated : undefined };
   }
 
   #nextUrl({ spec }: ApiObject): string | undefined {
@@ -136,6 +151,10 @@ export class ApiServer {
 
   get #core(): string {
     return `/api/v1/namespaces/${this.#names.namespace}`;
+  }
+
+  get #pod(): string {
+    return `${this.#core}/pods/${this.#names.pod(this.#names.ordinal)}`;
   }
 
   get #record(): string {

@@ -260,7 +260,34 @@ describe('a member whose pod is terminated', () => {
     ['stop', 'for an update', 1, 'rt', 2, 'http'],
     ['stay', 'for an address that would take the quorum', 1, 'rt', 2, 'https'],
   ])('decides to %s %s', (kind, _, own, letters, members, nextUrl) => {
-    const facts = { ordinal: own, url: 'http', hasStayed: false, isOverdue: false, ...peers(letters) };
+    const facts = { ordinal: own, url: 'http', hasStayed: false, isOverdue: false, isUpdate: false, ...peers(letters) };
     expect(decideLeaving({ ...facts, release: { ...release, members, replicas: members, nextUrl } }).kind).toBe(kind);
+  });
+
+  it('keeps the quorum if an update terminates pods in any order, or all at once, and lets the update end', async () => {
+    const steps = fc.array(fc.tuple(fc.constantFrom('terminate', 'decide', 'start'), fc.nat(6)), { size: 'large' });
+    await fc.assert(
+      fc.property(fc.integer({ min: 3, max: 7 }), fc.boolean(), steps, (members, isAtOnce, drawn) => {
+        const all = ordinalsBelow(members);
+        const letters = all.map((): string => (isAtOnce ? 't' : 'r'));
+        const outdated = new Set(all);
+        const take = (step: string, own: number): void => {
+          if (step === 'terminate' && outdated.has(own)) letters[own] = 't';
+          else if (step === 'start' && letters[own] === 'd') letters[own] = 'r';
+          else if (step === 'decide' && letters[own] === 't') {
+            const facts = { ordinal: own, url: 'http', hasStayed: false, isOverdue: false, isUpdate: true };
+            const wanted = { ...release, members, replicas: members };
+            if (decideLeaving({ ...facts, ...peers(letters.join('')), release: wanted }).kind !== 'stop') return;
+            letters[own] = 'd';
+            outdated.delete(own);
+            expect(2 * letters.filter((letter) => letter !== 'd').length).toBeGreaterThan(members);
+          }
+        };
+        for (const [step, own] of drawn) take(step, own % members);
+        for (const _ of all)
+          for (const step of ['terminate', 'decide', 'start']) for (const own of all) take(step, own);
+        expect(letters.join('')).toBe('r'.repeat(members));
+      }),
+    );
   });
 });

@@ -29,6 +29,8 @@ export class Pod {
   #supervisor: Supervisor<StartedServer> | undefined;
   #member: RunningMember | undefined;
   #isLeaving = false;
+  /** Stays set if the update is rolled back, because this pod is replaced all the same. */
+  #isUpdate = false;
 
   private constructor(around: Surroundings) {
     this.#around = around;
@@ -124,13 +126,19 @@ export class Pod {
     const signalMs = systemClock.monotonic();
     const elapsedMs = (): number => systemClock.monotonic() - signalMs;
     let reason: StayReason | undefined;
+    let mayStop = false;
     for (; this.#supervisor !== undefined && elapsedMs() < LAST_MS; await delay(INTERVAL_MS)) {
       const hasStayed: boolean = reason !== undefined && reason !== 'quorum';
       try {
         const release = await api.read();
+        // The other reasons to stay also hold for an account that cannot read its pod.
+        this.#isUpdate ||= await api.isUpdating().catch(() => false);
         const isOverdue = elapsedMs() >= OVERDUE_MS;
         const step = decideLeaving({ ...(await this.#peers()), url: names.url(0), release, hasStayed, isOverdue });
-        if (step.kind === 'stop') return;
+        // Pods that are terminated together get their signals at slightly different times, so an update decides twice.
+        if (step.kind === 'stop' && (mayStop || !this.#isUpdate)) return;
+        mayStop = step.kind === 'stop';
+        if (step.kind === 'stop') continue;
         reason = step.kind === 'stay' ? step.reason : 'surplus';
         if (step.kind === 'scale') await api.scale(release, step.replicas);
       } catch (error) {
@@ -151,7 +159,7 @@ export class Pod {
     const seats = others.seatsOf(member?.membership.list() ?? []);
     const ordinals = seats.flatMap(({ ordinal }) => ordinal ?? []);
     const pods = member ? await others.reports(ordinals, this.#report(member)) : new Map();
-    return { ordinal: names.ordinal, seats, pods };
+    return { ordinal: names.ordinal, seats, pods, isUpdate: this.#isUpdate };
   }
 }
 

@@ -59,6 +59,11 @@
 {{- $record := (lookup "v1" "ConfigMap" $.Release.Namespace (printf "%s-cluster" .metadata.name)).data | default dict }}
 
 {{- if $.Values.persistence.enabled }}
+{{- /* The source that a release began with may stay set. Without a ready pod, a new one may be for lost volumes. */}}
+{{- $restore := include "kontiki.restoreArguments" $ }}
+{{- if and $restore (ne $restore (dig "annotations" "kontiki/restore" "" .metadata)) (.status).readyReplicas }}
+{{- fail "restore never replaces data, and this release has a running cluster. To keep its data, remove the value restore. To restore, install a new release as docs/guides/recover-with-helm.md describes" }}
+{{- end }}
 {{- if and (lt (int $.Values.members) $members) (.status).readyReplicas (not $record.size) }}
 {{- fail (printf "the members have written nothing into the ConfigMap %s-cluster, so they would not follow a smaller `members`, and could lose their quorum. Wait until all pods are of this chart, and let them reach the API server" .metadata.name) }}
 {{- end }}

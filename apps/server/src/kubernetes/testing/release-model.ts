@@ -205,6 +205,7 @@ export class ReleaseModel {
       pods: this.#reports(ordinal),
       hasStayed,
       isOverdue,
+      isUpdate: false,
     });
     process.hasStayed = true;
     if (step.kind === 'scale') this.#scale(step.replicas);

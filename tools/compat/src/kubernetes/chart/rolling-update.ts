@@ -19,9 +19,10 @@ const RELEASE = '05222245';
 export async function updateUnderDnsCache(context: Context, dns: ClusterDns): Promise<void> {
   const { plane, step, workspace } = context;
   const release = await Installation.prepare(context);
-  const update = async (settings: string): Promise<string> => {
+  const update = async (settings: string, meanwhile?: () => Promise<void>): Promise<string> => {
     const before = release.pods.length;
     await release.helm('upgrade', settings);
+    await meanwhile?.();
     const figures = await release.verify(3);
     assert.deepEqual(
       release.pods.slice(before).map(({ pod, restarts }) => [pod.metadata.name, restarts]),
@@ -43,7 +44,18 @@ export async function updateUnderDnsCache(context: Context, dns: ClusterDns): Pr
     return release.verify(3);
   });
   await step('the upgrade', () => update('networkPolicy.enabled=true'));
-  await step('a rolling update', () => update('podLabels.update=first'));
+  await step('a restore over the running cluster is refused', async () => {
+    await assert.rejects(release.helm('upgrade', 'restore.snapshot=/restore/snapshot.db'), /has a running cluster/);
+  });
+  await step('an update that terminates all pods at once, as Kubernetes 1.37 does with new ones', () => {
+    dns.freeze();
+    return update('podLabels.update=first', async () => {
+      await release.kubectl('delete', 'pod', 'kontiki-1', 'kontiki-0', '--wait=false');
+      for (const ordinal of [1, 0]) await release.awaitLog(ordinal, /would lose its quorum/);
+      await release.kontikictl(0, 'put', 'greeting', 'with a quorum');
+      dns.thaw();
+    });
+  });
   await step('an update without minReadySeconds, while the first pod is down', async () => {
     await release.moveLeaderTo(1);
     const first = release.pod(0);
