@@ -56,6 +56,8 @@ export interface MemberParts {
   readonly peerGuard: PeerGuard;
   /** Asks the other members. @returns the names of those that respond and do not enforce prefix quotas */
   readonly membersWithoutQuotas: () => Promise<string[]>;
+  /** May ask the other members. Never rejects. */
+  readonly hasEtcdMember: () => Promise<boolean>;
   /** Absent without `--emergency-compaction-retention`. */
   readonly emergencyCompaction?: EmergencyCompaction | undefined;
   readonly autopilot: {

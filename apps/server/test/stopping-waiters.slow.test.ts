@@ -67,6 +67,16 @@ describe.each([lock.LockDefinition.methods.lock, election.ElectionDefinition.met
       }),
   );
 
+  it('beside an etcd member leave their keys only in an election, where etcd would overlook a late delete', () =>
+    SimulatedCluster.run(async (cluster) => {
+      const { machines, wait, candidates, queued } = await setUp(cluster, 1);
+      Object.assign(machines[2].running, { hasEtcdMember: async () => true });
+      void wait(machines[2], 2n);
+      await queued(1);
+      await machines[2].stop();
+      expect(await candidates()).toEqual(method.name === 'Lock' ? [HOLDER] : [HOLDER, 2n]);
+    }));
+
   it('do not keep a member without a quorum from stopping', () =>
     SimulatedCluster.run(async (cluster) => {
       const { machines, wait, queued } = await setUp(cluster, 1);

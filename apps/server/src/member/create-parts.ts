@@ -136,7 +136,7 @@ interface ProcedureInputs extends Inputs, Parts<'consensus' | 'clusterTrouble'> 
 function createProcedures(
   context: StartContext,
   inputs: ProcedureInputs,
-): Parts<'lessor' | 'renewals' | 'users' | 'members' | 'rebuilds' | 'candidacies'> {
+): Parts<'lessor' | 'renewals' | 'users' | 'members' | 'rebuilds' | 'candidacies' | 'hasEtcdMember'> {
   const { options, dependencies } = context;
   const { clock, remote, sha1, jwt, metrics, logger } = dependencies;
   const { consensus, clusterTrouble, proposer, passwords, storage, tables, raft } = inputs;
@@ -261,6 +261,7 @@ function createProcedures(
     }),
     members,
     candidacies,
+    hasEtcdMember: () => etcdMembers.any(),
     rebuilds: startRebuilds(context, inputs, members, { change, hasRoomFor: (each) => learnerLimit.hasRoomFor(each) }),
     users,
   };

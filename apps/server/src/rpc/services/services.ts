@@ -136,7 +136,7 @@ export function createServices(
     }),
     authService(member, logger, clients),
     lockService(delegated, turns),
-    electionService(delegated, turns),
+    electionService(delegated, turns, () => member.hasEtcdMember()),
     healthService(status),
   ];
 }

@@ -71,11 +71,13 @@ export class Candidate {
    * Resolves when this candidate is the oldest, with the header of a revision at which that is true. Deletes the key
    * before it fails.
    * @param deletedError  thrown if the key was deleted, for example because its lease has expired
+   * @param keepsKeyAtStop  asked if the member stops
    * @throws ServerError Stopped if the member stops; RpcError
    */
   async waitUntilOldest(
     { createRevision, place }: Omit<CandidateKey, 'before'>,
     deletedError: Condition,
+    keepsKeyAtStop?: () => Promise<boolean>,
   ): Promise<rpc.ResponseHeader> {
     const { key, lease } = this;
     const calls = this.#calls;
@@ -95,7 +97,7 @@ export class Candidate {
       const hasGivenUp = calls.isCancelled && !waiters.areDismissed;
       try {
         if (isGone || hasGivenUp) await deleteKey(calls.detached, key, createRevision);
-        else {
+        else if (!(waiters.areDismissed && (await keepsKeyAtStop?.()))) {
           const header = await this.#withdraw(createRevision, place?.ahead);
           if (header !== undefined) return header;
         }

@@ -15,8 +15,16 @@ const PUT = 0;
 /** A candidate with a longer name counts as a long request while it waits. */
 const MAX_KEPT_NAME_BYTES = 1024;
 
-/** The service for elections without a client library. */
-export function electionService(services: Services, turns: CandidateTurns): Service {
+/**
+ * The service for elections without a client library.
+ * @param hasEtcdMember  a stop then leaves the keys of its waiters. A campaign that is repeated at etcd would not notice
+ *   a late delete of its key, and would win beside the next candidate
+ */
+export function electionService(
+  services: Services,
+  turns: CandidateTurns,
+  hasEtcdMember: () => Promise<boolean>,
+): Service {
   return service(election.ElectionDefinition, {
     // Not async: the function would keep its request, and so the value, while it waits.
     campaign(request, call) {
@@ -26,7 +34,11 @@ export function electionService(services: Services, turns: CandidateTurns): Serv
       return entered.then(async ({ candidate, leader, place }) => {
         const { name } = leader;
         if (name.length <= MAX_KEPT_NAME_BYTES) call.releaseRequest({ name, lease, value: EMPTY });
-        const header = await candidate.waitUntilOldest({ createRevision: leader.rev, place }, 'ElectionNotLeader');
+        const header = await candidate.waitUntilOldest(
+          { createRevision: leader.rev, place },
+          'ElectionNotLeader',
+          hasEtcdMember,
+        );
         return { header, leader };
       });
     },
