@@ -24,7 +24,7 @@ const EARLY_PROGRESS = /^3\.([0-3]\.|4\.([12]?\d|30)\b|5\.(\d|1[0-2])\b)/;
 export function historyOf(session: Session, limited: { readonly timeoutMs: number }): History {
   let version: Promise<string | undefined> | undefined;
   return {
-    watch: (range, first) => watch(session, range, first),
+    watch: (range, first) => resumingWatch(session, range, first),
     async hasExactProgress() {
       version ??= readVersion(session, limited);
       return !EARLY_PROGRESS.test((await version) ?? '3.0.0');
@@ -43,6 +43,28 @@ async function readVersion(session: Session, limited: { readonly timeoutMs: numb
     if (body !== undefined) return (parseJson(body) as { readonly etcdserver?: string } | undefined)?.etcdserver;
   }
   return undefined;
+}
+
+/** A member that is behind, or has no quorum, sends its watches away. This one goes on at the next endpoint. */
+async function* resumingWatch(session: Session, range: KeyRange, first: number): AsyncGenerator<Watched, void> {
+  // The last revision that was passed on, and how many of its changes.
+  let [revision, count] = [first, 0];
+  for (let failures = 0; ; failures++) {
+    let repeated = count;
+    try {
+      for await (const watched of watch(session, range, revision)) {
+        const changes = watched.changes.slice(repeated);
+        repeated -= watched.changes.length - changes.length;
+        for (const change of changes) {
+          [revision, count, failures] = [change.revision, change.revision === revision ? count + 1 : 1, 0];
+        }
+        yield { ...watched, changes };
+      }
+    } catch (error) {
+      const isSentAway = error instanceof CallError && error.description.endsWith('use another member');
+      if (!isSentAway || failures >= session.settings.endpoints.length) throw error;
+    }
+  }
 }
 
 async function* watch({ client }: Session, { from, end }: KeyRange, first: number): AsyncGenerator<Watched, void> {
