@@ -35,7 +35,7 @@ export interface MemberParts {
   readonly database: Database;
   readonly snapshots: MemberSnapshots;
   /** Loads the snapshots of the leader. */
-  readonly installer: { readonly waitsForReads: boolean };
+  readonly installer: { readonly isInstalling: boolean; readonly waitsForReads: boolean };
   readonly quota: Quota;
   /** Absent without a budget. */
   readonly memory?: MemoryGuard | undefined;

@@ -16,7 +16,7 @@ const SERVICES: readonly ServiceDefinition[] = [
 const METHODS = SERVICES.flatMap(({ name, methods }) =>
   Object.values(methods).map((method) => ({ ...method, name: `${name}.${method.name}` })),
 );
-const CALLERS = (['grpc', 'json', 'console'] as const).flatMap((origin) =>
+const CALLERS = (['grpc', 'json', 'console', 'service'] as const).flatMap((origin) =>
   [false, true].map((requiresLeader) => ({ origin, requiresLeader, name: origin + (requiresLeader ? '+leader' : '') })),
 );
 
@@ -35,6 +35,9 @@ const FACTS: Readonly<Record<string, (member: FakeMember) => unknown>> = {
   electing: loseLeader(0),
   'no leader for 1 election': loseLeader(1),
   'no leader for 3 elections': loseLeader(3),
+  'no leader for 30 s': loseLeader(30),
+  behind: (member) => (member.isBehind = true),
+  'read replica': (member) => (member.isLearner = member.isReadReplica = true),
   'no room': (member) => member.beginWait('room'),
   'not current': (member) => member.beginWait('barrier'),
   'loading a snapshot': (member) => member.beginWait('snapshot'),
@@ -49,6 +52,11 @@ const STATES: readonly (readonly string[])[] = [
   ['catching up', 'learner', 'corrupt'],
   ['learner', 'files lost'],
   ['corrupt', 'no leader for 3 elections'],
+  ['behind', 'electing'],
+  ['behind', 'no leader for 3 elections'],
+  ['behind', 'read replica'],
+  ['read replica', 'no leader for 30 s'],
+  ['only voter', 'no leader for 30 s'],
   ['no room', 'no leader for 1 election'],
   ['no room', 'electing', 'not current', 'loading a snapshot'],
 ];
@@ -62,7 +70,10 @@ async function answersIn(facts: readonly string[]): Promise<string[][]> {
   member.notify();
   await member.clock.advance(0);
   const calls = openAll();
-  const waited = calls.map(() => '');
+  await member.clock.advance(0);
+  const atOnce = calls.map(({ state }) => state);
+  await member.clock.advance(ELECTION_MS / 2);
+  const waited = calls.map(({ state }, i): string => (state === atOnce[i] ? '' : 'after a delay: '));
   // The waits end in this order, so the answer names the last one that a call has.
   for (const wait of ['room', 'leader', 'barrier', 'snapshot'] as const) {
     await member.clock.advance(0);

@@ -12,7 +12,7 @@ function setLeader(hasLeader: boolean): void {
 }
 
 function open(kind: 'unary' | 'stream', requiresLeader = true): FakeCall {
-  const method = kind === 'unary' ? rpc.KVDefinition.methods.put : rpc.WatchDefinition.methods.watch;
+  const method = kind === 'unary' ? rpc.KVDefinition.methods.put : rpc.LeaseDefinition.methods.leaseKeepAlive;
   return member.open(method, { requiresLeader });
 }
 
@@ -41,6 +41,18 @@ it('rejects unary calls after one election timeout without a leader, and all str
   expect(await statesAfter(1, calls)).toEqual(['NoLeader', 'NoLeader', 'NoLeader']);
   expect(open('stream').state).toBe('NoLeader');
   expect(open('stream', false).state).toBe('served');
+});
+
+it('delays the refusal of a watch, and serves it if a leader is elected meanwhile', async () => {
+  const watch = (): FakeCall => member.open(rpc.WatchDefinition.methods.watch, { requiresLeader: true });
+  setLeader(false);
+  await member.clock.advance(3 * ELECTION_MS);
+  const first = watch();
+  expect(await statesAfter(400, [first])).toEqual(['waiting']);
+  const second = watch();
+  expect(await statesAfter(100, [first, second])).toEqual(['NoLeader', 'waiting']);
+  setLeader(true);
+  expect(await statesAfter(400, [second])).toEqual(['served']);
 });
 
 it('ends a stream that waited for one election when a later one takes too long', async () => {

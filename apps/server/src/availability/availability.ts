@@ -1,6 +1,6 @@
 import { RpcError } from '@kontiki/daemon/grpc';
 import { errors } from '@kontiki/proto';
-import { type Clock, Deferred, type Timer } from '@kontiki/std';
+import { type Clock, Deferred, pause, type Timer } from '@kontiki/std';
 import { filesLostError, ServerError } from '../errors.js';
 import type { Parts } from '../member-parts.js';
 import type { ClientGate, GateState } from './client-gate.js';
@@ -15,7 +15,11 @@ import {
   STREAM_ELECTIONS,
   Stage,
 } from './decide.js';
+import type { LagMonitor } from './lag-monitor.js';
 import type { MethodRow } from './method-table.js';
+
+/** Limits a client that repeats its watch without a backoff to two attempts a second. */
+const REFUSAL_DELAY_MS = 500;
 
 type Member = Parts<'consensus' | 'trouble' | 'store' | 'emergencyCompaction'>;
 
@@ -43,22 +47,30 @@ export class Availability implements MemberState {
   readonly hasEmergencyCompaction: boolean;
   readonly #member: Member;
   readonly #gate: Pick<ClientGate, 'state' | 'refusal'>;
+  readonly #lag: Pick<LagMonitor, 'isBehind'>;
+  readonly #clock: Clock;
   /** Each open call has at most three entries. */
   readonly #tracked = new Set<TrackedCall>();
   readonly #listeners: (() => void)[] = [];
+  #beforeEndingWatches: () => void = () => {};
   #leaderlessElections: number | undefined;
+  #leaderLostMs: number | undefined;
 
   constructor(
     member: Member,
     gate: Pick<ClientGate, 'state' | 'refusal' | 'onChange'>,
+    lag: Pick<LagMonitor, 'isBehind' | 'onBehind'>,
     { clock, electionMs }: { readonly clock: Clock; readonly electionMs: number },
   ) {
     this.#member = member;
     this.#gate = gate;
+    this.#lag = lag;
+    this.#clock = clock;
     this.hasEmergencyCompaction = member.emergencyCompaction !== undefined;
     let timer: Timer | undefined;
     const setLeaderless = (elections: number | undefined): void => {
       this.#leaderlessElections = elections;
+      this.#leaderLostMs = elections === undefined ? undefined : (this.#leaderLostMs ?? clock.monotonic());
       timer?.cancel();
       if (elections !== undefined && elections < STREAM_ELECTIONS)
         timer = clock.after(electionMs, () => setLeaderless(elections + 1));
@@ -70,6 +82,7 @@ export class Availability implements MemberState {
     followLeader(member.consensus.hasLeader);
     member.consensus.onLeader(followLeader);
     gate.onChange(() => this.#review());
+    lag.onBehind(() => this.#review());
     // Not at once: the read that has found the damage may be that of an open stream.
     member.trouble.onChange(() => queueMicrotask(() => this.#review()));
   }
@@ -92,6 +105,18 @@ export class Availability implements MemberState {
   get leaderlessElections(): number | undefined {
     return this.#leaderlessElections;
   }
+  get isBehind(): boolean {
+    return this.#lag.isBehind;
+  }
+  get isolatedSinceMs(): number | undefined {
+    const { consensus } = this.#member;
+    return this.#leaderLostMs !== undefined && consensus.isVoter && !consensus.isOnlyVoter
+      ? this.#leaderLostMs
+      : undefined;
+  }
+  get nowMs(): number {
+    return this.#clock.monotonic();
+  }
   get isCurrent(): boolean {
     return this.#member.consensus.isCurrent;
   }
@@ -104,6 +129,16 @@ export class Availability implements MemberState {
     this.#listeners.push(listener);
   }
 
+  /** Calls `listener` before watches are ended so that they resume elsewhere. Replaces the one before. */
+  beforeEndingWatches(listener: () => void): void {
+    this.#beforeEndingWatches = listener;
+  }
+
+  /** Must be called every few seconds, because a watch without a leader ends by the passing of time alone. */
+  tick(): void {
+    if (this.#leaderLostMs !== undefined) this.#review();
+  }
+
   /**
    * Admits a call, before it is authorized. A stream is ended later if the state then demands it.
    * @param count  called if the member is able to serve the call, whether it has a leader or not. May throw
@@ -111,7 +146,8 @@ export class Availability implements MemberState {
    */
   admit<Call extends ArrivingCall>(row: MethodRow, call: Call, count: (call: Call) => void): Promise<void> | undefined {
     const { origin, stream } = call;
-    const caller = { origin, isStream: stream !== undefined, requiresLeader: call.metadata('hasleader') === 'true' };
+    const requiresLeader = call.metadata('hasleader') === 'true';
+    const caller = { origin, isStream: stream !== undefined, requiresLeader, openedMs: row.isWatch ? this.nowMs : 0 };
     const decision = decide(this, row, caller, Stage.Arrived);
     if (!isRefusal(decision) || decision === 'no_leader') count(call);
     const waiting = decision === 'serve' ? undefined : this.#perform(decision, row, caller, call);
@@ -141,6 +177,9 @@ export class Availability implements MemberState {
         return undefined;
       case 'wait_for_room':
         [waiting, next] = [emergencyCompaction!.waitForRoom(), Stage.HasRoom];
+        break;
+      case 'wait_to_refuse':
+        [waiting, next] = [pause(this.#clock, REFUSAL_DELAY_MS), Stage.HasRoom];
         break;
       case 'wait_for_leader':
         [waiting, next] = [this.#waitForLeader(row, caller, call), Stage.HasLeader];
@@ -181,11 +220,16 @@ export class Availability implements MemberState {
   }
 
   #review(): void {
+    let hasAnnounced = false;
     for (const tracked of this.#tracked) {
       const { row, caller, control, elected } = tracked;
       const decision = decide(this, row, caller, elected === undefined ? Stage.Open : Stage.HasRoom);
       if (decision === (elected === undefined ? 'serve' : 'wait_for_leader')) continue;
       this.#tracked.delete(tracked);
+      if (!hasAnnounced && (decision === 'behind' || decision === 'isolated')) {
+        hasAnnounced = true;
+        this.#beforeEndingWatches();
+      }
       if (isRefusal(decision)) control.end(this.#errorOf(decision));
       else elected?.resolve();
     }
@@ -203,6 +247,11 @@ export class Availability implements MemberState {
         return elsewhere(this.#gate.refusal);
       case 'out_of_service':
         return this.isCorrupt ? elsewhere('the data of this member is corrupt') : filesLostError();
+      case 'behind':
+        return elsewhere('this member has fallen behind its cluster');
+      // Not etcd's text for a missing leader, which Go's client takes as final.
+      case 'isolated':
+        return elsewhere('this member cannot reach a quorum, so the watch may be missing changes');
       case 'files_lost':
         return filesLostError();
       case 'learner':

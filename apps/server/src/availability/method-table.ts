@@ -26,6 +26,8 @@ export interface MethodRow {
   readonly isAdmittedLocally?: boolean;
   /** It waits while a snapshot of the leader is loaded. A small member waits for running scans, so none may begin. */
   readonly readsKeys?: boolean;
+  /** A stream whose client waits for changes, and cannot tell a member that has stopped from a quiet cluster. */
+  readonly isWatch?: boolean;
   /** A late renewal loses a lease, and a late health check a member, although both are little work. */
   readonly isUrgent?: boolean;
 }
@@ -38,6 +40,7 @@ const DEFAULTS: Required<MethodRow> = {
   grows: false,
   isAdmittedLocally: false,
   readsKeys: false,
+  isWatch: false,
   isUrgent: false,
 };
 
@@ -68,7 +71,7 @@ const ROWS: ReadonlyMap<string, MethodRow> = new Map([
     txn: { ...WRITE, grows: true },
     compact: { isForApplications: true, readsKeys: true },
   }),
-  ...rows(rpc.WatchDefinition, { watch: READ }),
+  ...rows(rpc.WatchDefinition, { watch: { ...READ, isWatch: true } }),
   ...rows(rpc.LeaseDefinition, {
     leaseGrant: { isForApplications: true, grows: true },
     leaseRevoke: { isForApplications: true },
@@ -82,7 +85,7 @@ const ROWS: ReadonlyMap<string, MethodRow> = new Map([
     campaign: DELEGATES,
     proclaim: DELEGATES,
     leader: DELEGATES,
-    observe: DELEGATES,
+    observe: { ...DELEGATES, isWatch: true },
     resign: DELEGATES,
   }),
   ...rows(rpc.ClusterDefinition, {

@@ -11,6 +11,8 @@ export interface LeaderChange {
  * cheaper than a raft status.
  */
 export class Leadership {
+  /** The highest commit index in a leader's appends. It is ahead of raft's own if this member cannot store entries. */
+  announcedCommit = 0;
   readonly #self: NodeId;
   readonly #listeners = new Set<(change: LeaderChange) => void>();
   #term: Term;

@@ -158,7 +158,7 @@ export interface PeerClientPort {
   status(
     peerUrls: readonly string[],
     timeoutMs: number,
-  ): Promise<Pick<MemberStatus, 'trouble' | 'version' | 'candidacy' | 'enforcesQuotas' | 'maxLearners'>>;
+  ): Promise<Pick<MemberStatus, 'trouble' | 'isDiskFull' | 'version' | 'candidacy' | 'enforcesQuotas' | 'maxLearners'>>;
   identity(peerUrls: readonly string[], timeoutMs: number): Promise<IdentityReport>;
   reachesMajority(peerUrls: readonly string[], without: bigint, timeoutMs: number): Promise<boolean>;
   announceRestoredAlone(peerUrls: readonly string[], ownUrl: string, timeoutMs: number): Promise<void>;

@@ -101,9 +101,14 @@ export class SnapshotInstaller {
   /** Replaced databases that are still read, or being removed. */
   readonly #removals = new Set<Promise<void>>();
   #waitsForReads = false;
+  #isInstalling = false;
 
   constructor(options: SnapshotInstallerOptions) {
     this.#options = options;
+  }
+
+  get isInstalling(): boolean {
+    return this.#isInstalling;
   }
 
   /** Whether the store is paused until the reads of its old index end, because there is no memory for a second one. */
@@ -118,6 +123,7 @@ export class SnapshotInstaller {
   async install(index: number): Promise<void> {
     const { snapshots, tables, tokens, installing, logger, onError } = this.#options;
     installing.set(1);
+    this.#isInstalling = true;
     const { backend: next, removeBefore } = await snapshots.openReceived(index);
     const { options, dependencies } = this.#options.context;
     const { signal } = this.#stopping;
@@ -138,6 +144,7 @@ export class SnapshotInstaller {
       throw error;
     });
     installing.set(0);
+    this.#isInstalling = false;
     logger.info('applied snapshot of the leader', { 'snapshot-index': index });
     const removal = (async (): Promise<void> => {
       await unused;

@@ -110,6 +110,7 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
     ownPeerUrls: () => membership.member(memberId)?.peerUrls ?? options.advertise.peerUrls,
     receive: (message) => {
       if (isLoneFounder()) return peerGuard.checkUnexpected(message);
+      if (message.type === 'append') leadership.announcedCommit = Math.max(leadership.announcedCommit, message.commit);
       // Raft sends the entries again.
       if (message.type === 'append' && trouble.any && backend.pending.bytes > MAX_UNWRITTEN_BYTES) return;
       if (message.type === 'propose') forwarded.receive(message);

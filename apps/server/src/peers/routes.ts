@@ -23,6 +23,7 @@ export function peerApiRoutes(
     | 'membership'
     | 'database'
     | 'trouble'
+    | 'quota'
     | 'clusterTrouble'
     | 'candidacies'
     | 'rejoinReadiness'

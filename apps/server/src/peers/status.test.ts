@@ -6,6 +6,7 @@ const member = {
   database: { sizeBytes: () => 0, sizeInUseBytes: () => 0 },
   membership: { maxLearners: 1 },
   trouble: { any: false },
+  quota: { isDiskFull: () => false },
   candidacies: { own: {} },
 } as unknown as Parameters<typeof memberStatusOf>[0];
 

@@ -15,6 +15,8 @@ export interface MemberStatus {
   readonly lags: Readonly<Record<string, number>>;
   /** The kinds of its own trouble; absent if it has none. */
   readonly trouble?: readonly string[];
+  /** Present while it waits for space, which the trouble `low_space` alone does not tell. */
+  readonly isDiskFull?: true;
   /** The certificate or CA that ends first; absent without TLS. */
   readonly expiry?: Expiry;
   /** Absent if it would be empty. */
@@ -31,7 +33,7 @@ type Expiry = Omit<Lifetime, 'key'>;
 export const STATUS_PATH = '/members/status';
 
 export function memberStatusOf(
-  member: Parts<'consensus' | 'database' | 'trouble' | 'candidacies' | 'membership'>,
+  member: Parts<'consensus' | 'database' | 'trouble' | 'quota' | 'candidacies' | 'membership'>,
   lifetimes: readonly Lifetime[] = [],
 ): MemberStatus {
   // If a certificate ends with its CA, the CA is reported, because its warning begins earlier.
@@ -48,6 +50,7 @@ export function memberStatusOf(
     usedBytes: member.database.sizeInUseBytes(),
     lags: Object.fromEntries(followers.map(({ id, match }) => [hexId(id), Math.max(0, commit - match)])),
     ...(member.trouble.any && { trouble: member.trouble.kinds }),
+    ...(member.quota.isDiskFull() && { isDiskFull: true }),
     ...(first && { expiry: expiryOf(first) }),
     ...(Object.keys(candidacy).length > 0 && { candidacy }),
   };
@@ -69,6 +72,7 @@ export function parseStatus({
   usedBytes,
   lags,
   trouble,
+  isDiskFull,
   expiry,
   candidacy,
   enforcesQuotas,
@@ -83,6 +87,7 @@ export function parseStatus({
     lags: lags as Readonly<Record<string, number>>,
     ...(enforcesQuotas === true && { enforcesQuotas: true as const }),
     ...(isCount(maxLearners) && { maxLearners }),
+    ...(isDiskFull === true && { isDiskFull: true as const }),
     ...(isExpiry(expiry) && { expiry: expiryOf(expiry) }),
     ...(candidacy !== undefined && { candidacy: parseCandidacy(candidacy) }),
   };

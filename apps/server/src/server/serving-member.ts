@@ -3,7 +3,7 @@
  */
 import type { Routes } from '@kontiki/daemon/http';
 import { Deferred, pause } from '@kontiki/std';
-import { Availability } from '../availability/availability.js';
+import type { Availability } from '../availability/availability.js';
 import { CLUSTER_WAIT_MS, ClientGate, GATE_STATES } from '../availability/client-gate.js';
 import { EventLoop } from '../consensus/event-loop.js';
 import { createEndpointDependencies } from '../http/member-endpoints.js';
@@ -21,6 +21,7 @@ import { routesForOwnCluster } from '../peers/identity.js';
 import { peerApiRoutes } from '../peers/routes.js';
 import { Waiters } from '../rpc/services/locks/waiters.js';
 import { GRACE_MS } from './frontends.js';
+import { openAvailability } from './open-availability.js';
 import { openGateWhenReady } from './open-gate.js';
 import { openRpc, type Rpc } from './open-rpc.js';
 import type { StartContext } from './start-context.js';
@@ -82,7 +83,7 @@ export async function startServingMember(
   registerMemberGauges(metrics, member);
   const gate = new ClientGate(logger.named('server'));
   for (const state of GATE_STATES) metrics.service.clientGate(state).readFrom(() => (gate.state === state ? 1 : 0));
-  const availability = new Availability(member, gate, { clock: ports.clock, electionMs: options.member.electionMs });
+  const availability = openAvailability(context, ports, member, gate);
   // Before anything is served, because it fails if the audit log cannot be written.
   const rpc = openRpc(
     context,

@@ -70,7 +70,7 @@ export class MemberSnapshots implements SnapshotStore {
   readonly files: SnapshotFilesPort = {
     open: (data) => this.#outgoing.openFiles(data),
     accept: (offer) => this.#incoming.accept(offer),
-    receive: (message, body) => this.#receiveFiles(message, body),
+    receive: (message, body) => this.#whileReceiving(this.#receiveFiles(message, body)),
   };
   readonly #options: MemberSnapshotsOptions;
   readonly #outgoing: OutgoingSnapshots;
@@ -80,12 +80,18 @@ export class MemberSnapshots implements SnapshotStore {
   /** Replaced databases that may still be read. The caller of {@link openReceived} removes them. */
   readonly #replaced = new Set<string>();
   #files = 0;
+  #transfers = 0;
 
   constructor(options: MemberSnapshotsOptions) {
     this.#options = options;
     this.#outgoing = new OutgoingSnapshots({ ...options, writeSeconds: options.metrics.writeSeconds });
     this.#incoming = new IncomingFiles(options);
     this.#path = options.path;
+  }
+
+  /** Whether a snapshot of the leader is arriving, or being made into a database. */
+  get isReceiving(): boolean {
+    return this.#transfers > 0;
   }
 
   async save(meta: SnapshotMeta): Promise<void> {
@@ -125,7 +131,20 @@ export class MemberSnapshots implements SnapshotStore {
    * @returns the `data` of the message that is passed to raft
    * @throws Error if the snapshot is invalid, or the disk has no space for it. All its files are removed then
    */
-  async receive(
+  receive(
+    message: SnapshotMessage,
+    body: AsyncIterable<Uint8Array>,
+    sha256: () => Uint8Array | undefined,
+  ): Promise<Uint8Array> {
+    return this.#whileReceiving(this.#receiveEtcdFile(message, body, sha256));
+  }
+
+  #whileReceiving(transfer: Promise<Uint8Array>): Promise<Uint8Array> {
+    this.#transfers++;
+    return transfer.finally(() => this.#transfers--);
+  }
+
+  async #receiveEtcdFile(
     { snapshot }: SnapshotMessage,
     body: AsyncIterable<Uint8Array>,
     sha256: () => Uint8Array | undefined,

@@ -92,14 +92,15 @@ export const CLUSTER: Scenario = {
       workload(user).catch((error: unknown) => world.fail('no crash', `${user.name} has failed: ${error}`, error));
     const busy = new Set(users);
     for (const [i, user] of users.entries()) void start(workloads[i]![1], user).then(() => busy.delete(user));
-    void start((user) => onCall(user, () => working.signal.aborted), keeper);
+    let isHealed = false;
+    void start((user) => onCall(user, () => isHealed), keeper);
     await schedule.runChaos(() => cluster.leader?.host);
 
     changing.abort();
-    await checkHealthyMajority(cluster, schedule);
+    await checkHealthyMajority(cluster, schedule, () => working.abort());
 
     world.note('phase', 'all faults have ended');
-    working.abort();
+    isHealed = true;
     await world.await('calls end', RECOVERY_BOUND_MS, () => [...busy].map(({ name }) => `${name} has not ended`)[0]);
     await recover();
     await world.settle('recovery', 30_000, 'a call to each member', readEverywhere(keeper));

@@ -9,6 +9,7 @@ import type { MemberHost } from '../cluster/member-host.js';
 import { promote } from '../workloads/operator.js';
 import { attempt, User } from '../workloads/workload.js';
 import type { Schedule } from '../world/schedule.js';
+import { InformedWatchers } from './informed-watchers.js';
 
 /** Longer than a member needs to notice trouble and act on it, so that a wrong action shows. */
 const NOTICE_MS = 2500;
@@ -18,8 +19,15 @@ const WRITE_BOUND_MS = 15_000;
 const LONGEST_TIMER_MS = 61_000;
 export const RECOVERY_BOUND_MS = 90_000;
 
-/** Gives a minority of the voters, and any learners, faults that do not end. The others must accept a write. */
-export async function checkHealthyMajority(cluster: Cluster, schedule: Schedule): Promise<void> {
+/**
+ * Gives a minority of the voters, and any learners, faults that do not end. The others must accept a write, and no
+ * watcher may miss it silently.
+ */
+export async function checkHealthyMajority(
+  cluster: Cluster,
+  schedule: Schedule,
+  endWorkloads: () => void,
+): Promise<void> {
   const { world } = cluster;
   const random = world.randomFor('minority');
   const hostsOf = (isLearner: boolean): MemberHost[] =>
@@ -33,6 +41,7 @@ export async function checkHealthyMajority(cluster: Cluster, schedule: Schedule)
   const hasMajority = (): boolean => 2 * healthy().length > cluster.voters.length;
   if (victims.length > 0) world.count('branch minority in trouble');
   world.note('phase', `only ${victims.map(({ name }) => name).join() || 'nobody'} may suffer`);
+  const watchers = victims.length > 0 && schedule.has('informed') ? new InformedWatchers(cluster, 'probe') : undefined;
   const hosts = victims.map(({ host }) => host);
   if (voters.length === 5 && chance(world.randomFor('pair'), 300)) {
     const others = healthy().map(({ host }) => host);
@@ -47,10 +56,13 @@ export async function checkHealthyMajority(cluster: Cluster, schedule: Schedule)
   }
   await world.pass(NOTICE_MS);
 
+  let revision: number | undefined;
   const writeThrough = async (clientUrl: string): Promise<void> => {
     const direct = cluster.connect(prober.process, { endpoints: clientUrl, timeout: 8000 });
     await prober.repeat(200, async () => {
-      if ((await attempt(direct.put('probe', prober.uniqueValue()))) !== undefined) done.abort();
+      const written = await attempt(direct.put('probe', prober.uniqueValue()));
+      revision ??= written?.revision;
+      if (written !== undefined) done.abort();
     });
   };
   // The proxy knows the members of its start.
@@ -67,6 +79,11 @@ export async function checkHealthyMajority(cluster: Cluster, schedule: Schedule)
     return `${healthy().map(({ name }) => name)} accept no write`;
   });
   done.abort();
+  // A member that has fallen behind must also find that out in an idle cluster, which takes far less to simulate.
+  endWorkloads();
+  if (revision !== undefined)
+    await watchers?.check(revision, () => hasMajority() && cluster.checks.roster.index === index);
+  watchers?.close();
   schedule.heal();
 }
 

@@ -28,6 +28,7 @@ export type Rule =
   | 'quota'
   // Liveness.
   | 'healthy majority'
+  | 'informed watchers'
   | 'common trouble'
   | 'preferred leader'
   | 'name lookups'

@@ -19,8 +19,10 @@ export class FakeMember {
   readonly clock: ManualClock = new ManualClock();
   gateState: GateState = 'serving';
   isLearner = false;
+  isReadReplica = false;
   isOnlyVoter = false;
   hasLeader = true;
+  isBehind = false;
   readonly troubles: Set<TroubleKind> = new Set();
   /** A call waits for those that are present. */
   readonly waits: Map<'room' | 'barrier' | 'snapshot', Deferred<void>> = new Map();
@@ -34,10 +36,16 @@ export class FakeMember {
     const parts = {
       consensus: {
         get servesClients() {
-          return !self.isLearner;
+          return !self.isLearner || self.isReadReplica;
         },
         get isOutOfService() {
           return self.troubles.size > 0 && !self.isOnlyVoter;
+        },
+        get isVoter() {
+          return !self.isLearner;
+        },
+        get isOnlyVoter() {
+          return self.isOnlyVoter;
         },
         get hasLeader() {
           return self.hasLeader;
@@ -71,7 +79,13 @@ export class FakeMember {
       },
       onChange,
     };
-    this.availability = new Availability(parts as never, gate, { clock: this.clock, electionMs: ELECTION_MS });
+    const lag = {
+      get isBehind() {
+        return self.isBehind;
+      },
+      onBehind: onChange,
+    };
+    this.availability = new Availability(parts as never, gate, lag, { clock: this.clock, electionMs: ELECTION_MS });
   }
 
   notify(): void {

@@ -60,7 +60,7 @@ export interface ServiceDependencies {
   /** Number of unary calls that wait for their response. */
   openCalls(): number;
   hasInvalidCertificateFiles(): boolean;
-  /** See `WatchServiceOptions`. */
+  /** Must call back when the member stops, before it closes its connections. */
   onStop(callback: () => void): void;
   readonly waiters: Waiters;
   readonly metrics: Pick<ServerMetrics, 'service' | 'watch' | 'lease' | 'onScrape'>;
@@ -99,7 +99,10 @@ export function createServices(
     }),
     watchService(member, {
       plans,
-      onStop: dependencies.onStop,
+      beforeEnd(callback) {
+        dependencies.onStop(callback);
+        dependencies.availability.beforeEndingWatches(callback);
+      },
       pacing: dependencies.pacing,
       progressNotifyMs: options.tuning.watchProgressNotifyIntervalMs,
       fragmentBytes: options.limits.maxRequestBytes + RPC_OVERHEAD_BYTES,

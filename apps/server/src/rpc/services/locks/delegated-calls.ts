@@ -166,7 +166,7 @@ export class DelegatedCalls {
   #metadata(path: string): CallMetadata {
     const { peer, client, identity } = this.#caller;
     const metadata = { get: (name: string) => this.#caller.metadata(name) };
-    return { path, peer, client, identity, metadata, deadlineMs: Number.POSITIVE_INFINITY };
+    return { path, origin: 'service', peer, client, identity, metadata, deadlineMs: Number.POSITIVE_INFINITY };
   }
 
   /** Calls `callback` when the caller disconnects. @returns removes the callback */

@@ -7,13 +7,13 @@ import { type Service, type StreamCall, service } from '../../service.js';
 
 export interface WatchServiceOptions extends WatchStreamsOptions {
   readonly plans: PlanSender;
-  /** Must call back when the member stops, before it closes its connections. */
-  onStop?(callback: () => void): void;
+  /** Must call back before the member ends streams that their clients will resume. */
+  beforeEnd?(callback: () => void): void;
 }
 
 export function watchService(
   { consensus, store, auth }: Parts<'consensus' | 'store' | 'auth'>,
-  { plans, onStop, ...options }: WatchServiceOptions,
+  { plans, beforeEnd, ...options }: WatchServiceOptions,
 ): Service {
   const { clusterId, memberId } = consensus;
   const source = { clusterId, memberId, term: () => consensus.term(), revision: () => store.revision, store, auth };
@@ -24,6 +24,6 @@ export function watchService(
     maxWholeBytes: (stream) => plans.maxEventBytes(stream as StreamCall<never, never>),
     writePlanned: (stream, responses) => plans.write(stream as StreamCall<never, never>, responses),
   });
-  onStop?.(() => streams.notifyProgress());
+  beforeEnd?.(() => streams.notifyProgress());
   return service(rpc.WatchDefinition, { watch: (stream) => streams.serve(stream) });
 }
