@@ -2,7 +2,7 @@ import { MAX_DEPTH } from '../wire/reader.js';
 import { BinaryWriter } from '../wire/writer.js';
 import { fromBase64 } from './base64.js';
 import { integerDigits } from './integer.js';
-import { JsonNumber, JsonObject } from './parse.js';
+import { JsonNumber, JsonObject, LargeJson } from './parse.js';
 import { enumSchema, type Field, messageSchema } from './schema.js';
 import { isNumeric } from './to-json.js';
 
@@ -21,7 +21,7 @@ export function fromJson(type: string, json: unknown): Uint8Array {
 }
 
 function writeMessage(type: string, json: unknown, writer: BinaryWriter, path: string, depth: number): void {
-  if (typeof json !== 'object' || json === null || Array.isArray(json) || json instanceof JsonNumber) {
+  if (typeof json !== 'object' || json === null || isArray(json) || json instanceof JsonNumber) {
     throw unfit(path, json, 'an object');
   }
   if (depth > MAX_DEPTH) throw new Error(`messages nested deeper than ${MAX_DEPTH}`);
@@ -29,7 +29,9 @@ function writeMessage(type: string, json: unknown, writer: BinaryWriter, path: s
   const given = new Map<Field, unknown>();
   const oneofs = new Set<string>();
   const seen = new Set<Field>();
-  for (const [name, value] of json instanceof JsonObject ? json.entries : Object.entries(json)) {
+  for (const [name, value] of json instanceof JsonObject || json instanceof LargeJson
+    ? json.entries
+    : Object.entries(json)) {
     const field = byName.get(name);
     if (field === undefined) continue;
     if (seen.has(field)) throw new Error(`${path}${field.name} is there twice`);
@@ -54,15 +56,19 @@ function writeField(field: Field, value: unknown, writer: BinaryWriter, path: st
     writer.tag(isPackable ? field.number << 3 : delimited);
     return writeValue(field, value, writer, path, depth);
   }
-  if (!Array.isArray(value)) throw unfit(path, value, 'an array');
-  const items = value.filter((item) => !isUnknownName(field, item));
-  if (items.length === 0) return;
-  if (isPackable) writer.tag(delimited).fork();
-  for (const [index, item] of items.entries()) {
+  if (!isArray(value)) throw unfit(path, value, 'an array');
+  let count = 0;
+  for (const [, item] of value instanceof LargeJson ? value.entries : (value as unknown[]).entries()) {
+    if (isUnknownName(field, item)) continue;
     if (!isPackable) writer.tag(delimited);
-    writeValue(field, item, writer, `${path}[${index}]`, depth);
+    else if (count === 0) writer.tag(delimited).fork();
+    writeValue(field, item, writer, `${path}[${count++}]`, depth);
   }
-  if (isPackable) writer.join();
+  if (isPackable && count > 0) writer.join();
+}
+
+function isArray(value: unknown): boolean {
+  return value instanceof LargeJson ? value.isArray : Array.isArray(value);
 }
 
 /** Stands for an unknown enum value, which a later version may define. */
@@ -142,6 +148,6 @@ function unfit(path: string, value: unknown, wanted: string): Error {
 
 function show(value: unknown): string {
   if (value instanceof JsonNumber) return value.text;
-  if (value instanceof JsonObject) return '{...}';
-  return Array.isArray(value) ? '[...]' : JSON.stringify(value);
+  if (isArray(value)) return '[...]';
+  return value instanceof JsonObject || value instanceof LargeJson ? '{...}' : JSON.stringify(value);
 }

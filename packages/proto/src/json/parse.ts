@@ -1,6 +1,20 @@
+import { MAX_DEPTH as MAX_MESSAGE_DEPTH } from '../wire/reader.js';
+
 /** A JSON object with its original order and duplicate names. */
 export class JsonObject {
   readonly entries: [name: string, value: unknown][] = [];
+}
+
+/** An object or array of a value with very many parts. Its syntax is valid, and its parts are parsed when they are read. */
+export class LargeJson {
+  readonly isArray: boolean;
+  /** The names are empty in an array. */
+  readonly entries: Iterable<[name: string, value: unknown]>;
+
+  constructor(isArray: boolean, entries: () => Iterator<[name: string, value: unknown]>) {
+    this.isArray = isArray;
+    this.entries = { [Symbol.iterator]: entries };
+  }
 }
 
 /** A JSON number as text, with all digits. */
@@ -13,6 +27,10 @@ export class JsonNumber {
 }
 
 const MAX_DEPTH = 10_000;
+/** A value with more parts is not kept whole: a part can take fifty times the memory of its text. */
+const MAX_KEPT_PARTS = 10_000;
+/** In such a value, the objects and arrays of this length are {@link LargeJson}, down to more levels than a message has. */
+const LARGE = { minBytes: 4096, maxDepth: 2 * MAX_MESSAGE_DEPTH + 2 };
 const QUOTE = 0x22;
 const COMMA = 0x2c;
 const COLON = 0x3a;
@@ -27,7 +45,7 @@ const LITERALS: ReadonlyMap<number, readonly [text: string, value: boolean | nul
 
 /**
  * Parses consecutive JSON values, with or without space between them. Arrays, strings, booleans and null are those of `JSON.parse`;
- * objects and numbers are {@link JsonObject} and {@link JsonNumber}. Each value is parsed on demand.
+ * objects and numbers are {@link JsonObject} and {@link JsonNumber}. Each value is parsed on demand, and may be a {@link LargeJson}.
  *
  * @throws Error at an invalid value, with the text of Go's `encoding/json`
  */
@@ -55,25 +73,58 @@ class Parser {
   /** Parses one value. Uses an explicit stack, so that deep nesting cannot exhaust that of the engine. */
   value(): unknown {
     const open: (JsonObject | unknown[])[] = [];
-    for (;;) {
+    const starts: number[] = [];
+    /** The ends of the large objects and arrays, by their starts. */
+    let ends: Map<number, number> | undefined;
+    for (let parts = 1; ; parts++) {
       let value = this.#begin();
       if (value instanceof JsonObject || Array.isArray(value)) {
         if (open.length === MAX_DEPTH) throw new Error(`values nested deeper than ${MAX_DEPTH}`);
+        const start = this.#at - 1;
         if (!this.#closesAtOnce(value)) {
           open.push(value);
-          if (value instanceof JsonObject) this.#name(value);
+          starts.push(start);
+          if (value instanceof JsonObject) value.entries.push([this.#name(), undefined]);
           continue;
         }
       }
       for (;;) {
         const parent = open.at(-1);
         if (parent === undefined) return value;
-        if (parent instanceof JsonObject) parent.entries.at(-1)![1] = value;
-        else parent.push(value);
-        if (!this.#closes(parent)) break;
+        const keeps = parts <= MAX_KEPT_PARTS;
+        if (keeps && parent instanceof JsonObject) parent.entries.at(-1)![1] = value;
+        else if (keeps) (parent as unknown[]).push(value);
+        if (!this.#closes(parent instanceof JsonObject)) {
+          if (!(parent instanceof JsonObject)) break;
+          const name = this.#name();
+          if (keeps) parent.entries.push([name, undefined]);
+          break;
+        }
         value = open.pop();
+        const start = starts.pop()!;
+        if (this.#at - start >= LARGE.minBytes && open.length < LARGE.maxDepth)
+          (ends ??= new Map()).set(start, this.#at);
+        if (!keeps && open.length === 0) return this.#large(start, ends!);
       }
     }
+  }
+
+  #large(start: number, ends: ReadonlyMap<number, number>): LargeJson {
+    const text = this.#text.subarray(0, ends.get(start));
+    return new LargeJson(text[start] === 0x5b, () => new Parser(text).#entries(start, ends));
+  }
+
+  /** @param start  of a valid object or array that is not empty */
+  *#entries(start: number, ends: ReadonlyMap<number, number>): Generator<[name: string, value: unknown]> {
+    const isObject = this.#text[start] === 0x7b;
+    this.#at = start + 1;
+    do {
+      const name = isObject ? this.#name() : '';
+      this.#skipSpace();
+      const [from, end] = [this.#at, ends.get(this.#at)];
+      if (end !== undefined) this.#at = end;
+      yield [name, end === undefined ? this.value() : this.#large(from, ends)];
+    } while (!this.#closes(isObject));
   }
 
   /** Parses a scalar, or the first character of an object or array. */
@@ -100,24 +151,23 @@ class Parser {
     return true;
   }
 
-  /** Reads the separator or end after a value in `container`. @returns false if another value follows */
-  #closes(container: JsonObject | unknown[]): boolean {
-    const isObject = container instanceof JsonObject;
+  /** Reads the separator or end after a value in an object or array. @returns false if another value follows */
+  #closes(isObject: boolean): boolean {
     const next = this.#next();
     if (next !== COMMA && next !== (isObject ? CLOSE_OBJECT : CLOSE_ARRAY)) {
       throw this.#invalid(isObject ? 'after object key:value pair' : 'after array element');
     }
     this.#at++;
-    if (next === COMMA && isObject) this.#name(container);
     return next !== COMMA;
   }
 
   /** Reads the name of the next value of an object. */
-  #name(object: JsonObject): void {
+  #name(): string {
     if (this.#next() !== QUOTE) throw this.#invalid('looking for beginning of object key string');
-    object.entries.push([this.#string(), undefined]);
+    const name = this.#string();
     if (this.#next() !== COLON) throw this.#invalid('after object key');
     this.#at++;
+    return name;
   }
 
   #literal(text: string, value: boolean | null): boolean | null {
