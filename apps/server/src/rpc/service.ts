@@ -126,6 +126,8 @@ export interface FastPath {
   readonly rule: (caller: Caller, message: Uint8Array) => void;
   /** Handles the call whose message was passed to {@link matches} last, and which was just admitted. Throws as a handler does. */
   handle(call: UnaryCall): void;
+  /** For a message that does not match: what is decoded in its place. Must have the same result. */
+  shorten?(message: Uint8Array): Uint8Array;
 }
 
 export interface Service {

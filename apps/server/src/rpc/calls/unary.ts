@@ -130,7 +130,8 @@ class GrpcUnaryCall extends GrpcCall implements UnaryCall {
     metrics.receivedBytes.add(this.message.length);
     if (fastPath?.matches(this.message)) this.#fastPath = fastPath;
     try {
-      if (this.#fastPath === undefined || audit !== undefined) this.#request = decode(method, this.message);
+      if (this.#fastPath === undefined || audit !== undefined)
+        this.#request = decode(method, fastPath?.shorten?.(this.message) ?? this.message);
       this.#isValid = true;
       const checked = check(this);
       // A call that waits does not take the fast path, which matches other messages meanwhile.

@@ -22,6 +22,7 @@ import type { RangeScheduler } from '../../../reads/range-scheduler.js';
 import { ResponseWithHeader } from '../../response-with-header.js';
 import { type FastPath, type Handlers, type Service, service, type UnaryCall } from '../../service.js';
 import { getFastPath } from './get-fast-path.js';
+import { shortenOverlongTxn } from './overlong-txn.js';
 import { type RangeStreamOptions, streamRange } from './range-stream.js';
 import { writeFastPaths } from './write-fast-paths.js';
 
@@ -41,7 +42,8 @@ export function kvService(
   const { scheduler, plans, rangeSeconds: seconds } = options;
   const ranges: RangeDependencies = { member, headers, scheduler, plans, seconds };
   const admission = new WriteAdmission(member, options);
-  const { put, txn } = writeFastPaths(admission, (call) => new Operation(ranges, call));
+  const { put, txn: simpleTxn } = writeFastPaths(admission, (call) => new Operation(ranges, call));
+  const txn: FastPath = { ...simpleTxn, shorten: (message) => shortenOverlongTxn(message, options.maxTxnOps) };
   const untilCompacted = (own?: Promise<unknown>): Promise<void> =>
     member.quota.unlessDiskFull(() => {
       // Waiting for all compactions also ends their rests.
