@@ -13,12 +13,13 @@ if (process.argv[1].startsWith('/opt/bitnami/')) {
 }
 const problem = findProblem();
 if (problem !== undefined && !hasOwnData()) refuse(problem);
+// The server may start the process anew, so all output comes after this.
+await import('./server/dist/main.js');
 if (env.ALLOW_NONE_AUTHENTICATION && !setting('LISTEN_CLIENT_URLS') && !setting('CONFIG_FILE')) {
   console.error(
     "kontikid: unlike Bitnami's image, this one listens on loopback: set ETCD_LISTEN_CLIENT_URLS for other clients",
   );
 }
-await import('./server/dist/main.js');
 
 function findProblem() {
   if (env.ETCD_ON_K8S === 'yes') {

@@ -1,5 +1,9 @@
 #!/usr/bin/env node
 import { ProcessSignals } from '@kontiki/std/node';
+import { raiseHeapLimit } from './cli/raise-heap-limit.js';
+
+// Before signals are handled: one that has arrived would be lost.
+raiseHeapLimit();
 
 // Before the program is loaded, which takes a while.
 const signals = new ProcessSignals();

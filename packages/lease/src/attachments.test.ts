@@ -35,6 +35,7 @@ it('has the same pairs as a list, whatever the size of its maps', () =>
         }
         expect([...attachments.all()].map(String).toSorted()).toEqual(pairs.map(String).toSorted());
         for (let id = 0n; id <= 8n; id++) expect([...attachments.keysOf(id)].toSorted()).toEqual(keysOf(id).toSorted());
+        expect(attachments.keyBytes).toBe(pairs.map(([key]) => key).join('').length);
         for (const [key, id] of pairs) expect(attachments.leaseOf(key)).toBe(id);
       }
     }),

@@ -10,6 +10,7 @@ export class Attachments {
   /** A single key is stored without a set, which saves memory: most leases have just one. */
   readonly #keysOf: LargeMap<LeaseId, string | LargeSet<string>>;
   readonly #maxMapSize: number | undefined;
+  #keyBytes = 0;
 
   /** @param maxMapSize  see `LargeMap` */
   constructor(maxMapSize?: number) {
@@ -20,6 +21,11 @@ export class Attachments {
 
   get size(): number {
     return this.#leaseOf.size;
+  }
+
+  /** The length of all attached keys together. */
+  get keyBytes(): number {
+    return this.#keyBytes;
   }
 
   leaseOf(key: string): LeaseId | undefined {
@@ -41,7 +47,8 @@ export class Attachments {
   attach(id: LeaseId, key: string): void {
     const old = this.#leaseOf.get(key);
     if (old === id) return;
-    if (old !== undefined) this.#removeKey(old, key);
+    if (old === undefined) this.#keyBytes += key.length;
+    else this.#removeKey(old, key);
     this.#leaseOf.set(key, id);
     const keys = this.#keysOf.get(id);
     if (keys === undefined) this.#keysOf.set(id, key);
@@ -54,6 +61,7 @@ export class Attachments {
     const id = this.#leaseOf.get(key);
     if (id === undefined) return;
     this.#leaseOf.delete(key);
+    this.#keyBytes -= key.length;
     this.#removeKey(id, key);
   }
 
@@ -62,13 +70,17 @@ export class Attachments {
     // The default order compares code units, which are the bytes of the keys.
     const keys = [...this.keysOf(id)].sort();
     this.#keysOf.delete(id);
-    for (const key of keys) this.#leaseOf.delete(key);
+    for (const key of keys) {
+      this.#leaseOf.delete(key);
+      this.#keyBytes -= key.length;
+    }
     return keys;
   }
 
   clear(): void {
     this.#leaseOf.clear();
     this.#keysOf.clear();
+    this.#keyBytes = 0;
   }
 
   #removeKey(id: LeaseId, key: string): void {

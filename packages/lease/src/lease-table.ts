@@ -78,6 +78,11 @@ export class LeaseTable {
     return this.#attachments.size;
   }
 
+  /** The length of these keys together. */
+  get attachedKeyBytes(): number {
+    return this.#attachments.keyBytes;
+  }
+
   get primary(): boolean {
     return this.#deadlines !== undefined;
   }

@@ -25,6 +25,7 @@ const STORE: OptionNames<MvccOptions> = {
   compactionHashes: true,
   metrics: true,
   rangeCacheBytes: true,
+  keyHeapBytes: true,
   watch: true,
   onAttached: true,
   attached: true,

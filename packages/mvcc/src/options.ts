@@ -21,6 +21,8 @@ export interface MvccOptions {
   readonly metrics?: Partial<MvccMetrics>;
   /** Memory for ranges that are read repeatedly, in their encoded form. Default 32 MiB. */
   readonly rangeCacheBytes?: number;
+  /** How much of V8's heap the keys of the index may take. Further ones stay in buffers, and are slower to add and remove. Default: no limit. */
+  readonly keyHeapBytes?: number;
   /** Memory limits of watching. */
   readonly watch?: WatchHubOptions;
   /** Called while the store opens, for every key that has a lease. */

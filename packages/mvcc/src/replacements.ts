@@ -19,6 +19,8 @@ export interface ReplacementsOptions {
   /** Must keep watchers from taking events until the switch. */
   pauseWatchers(): void;
   readonly clock: Clock;
+  /** See `MvccOptions`. */
+  readonly keyHeapBytes?: number | undefined;
 }
 
 /** Replaces the state of a store by that of another backend, one at a time. */
@@ -76,6 +78,7 @@ export class Replacements {
         useCachedIndex: false,
         yieldIfDue,
         isUrgent: releaseFirst !== undefined,
+        keyHeapBytes: this.#options.keyHeapBytes,
       });
       checkWanted();
       assert(

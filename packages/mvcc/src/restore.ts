@@ -30,6 +30,8 @@ export interface RestoreOptions {
   readonly yieldIfDue?: () => Promise<void>;
   /** Nothing is served meanwhile, so the steps between two calls of `yieldIfDue` may be ten times as long. */
   readonly isUrgent?: boolean;
+  /** See `MvccOptions`. */
+  readonly keyHeapBytes?: number | undefined;
 }
 
 /**
@@ -55,7 +57,12 @@ const COLUMNS = 5;
  */
 export async function restore(
   backend: Backend,
-  { useCachedIndex = false, yieldIfDue, isUrgent = false }: RestoreOptions = {},
+  {
+    useCachedIndex = false,
+    yieldIfDue,
+    isUrgent = false,
+    keyHeapBytes = Number.POSITIVE_INFINITY,
+  }: RestoreOptions = {},
 ): Promise<Restored> {
   const { scheduled, finished } = readMarks(backend);
   const compactedRevision = Math.max(scheduled ?? -1, finished ?? -1);
@@ -65,6 +72,7 @@ export async function restore(
     leases: new LargeMap<Key, bigint>(),
     revision: 0,
   };
+  index.limitHeap(keyHeapBytes);
   const { chunkBytes, batchSize, batchKeyBytes } =
     STEPS[isUrgent || cached !== undefined ? 'replay' : yieldIfDue === undefined ? 'rebuild' : 'yielding'];
   let batch = new Batch();

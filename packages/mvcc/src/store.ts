@@ -87,7 +87,10 @@ export class MvccStore implements AsyncClosable {
     checkStoreOptions(options);
     const { backend, onAttached } = options;
     assertBackend('MvccStore.open', backend);
-    const restored = await restore(backend, { useCachedIndex: options.attached !== undefined });
+    const restored = await restore(backend, {
+      useCachedIndex: options.attached !== undefined,
+      keyHeapBytes: options.keyHeapBytes,
+    });
     if (onAttached !== undefined)
       for (const [key, lease] of restored.leases) synchronous(onAttached(key, lease), 'onAttached');
     const store = new MvccStore(options, restored);
@@ -117,6 +120,7 @@ export class MvccStore implements AsyncClosable {
     this.#replacements = new Replacements({
       ...lifecycle,
       clock,
+      keyHeapBytes: options.keyHeapBytes,
       switchTo: (...args) => this.#switchTo(...args),
       pauseWatchers: () => this.#hub.watchers.pause(),
       releaseIndex: () => void (this.#state = withoutIndex(this.#state, clock, this.#metrics)),

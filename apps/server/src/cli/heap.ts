@@ -2,11 +2,13 @@
  * The settings of V8 that a member changes. Their reasons are in docs/decisions/0029-memory-and-the-heap.md.
  */
 import { PerformanceObserver } from 'node:perf_hooks';
-import { getHeapSpaceStatistics, setFlagsFromString } from 'node:v8';
+import { getHeapSpaceStatistics, getHeapStatistics, setFlagsFromString } from 'node:v8';
 import {
   beginCollection,
   countBuffersInHeapLimit,
+  heapLimitBytes,
   isCollectionWanted,
+  nodeOptions,
   processMemory,
   reportedHotCacheBytes,
 } from '../member/process-memory.js';
@@ -31,10 +33,10 @@ const MIN_MAGLEV_BUDGET_BYTES = 2 ** 30;
 
 /** Leaves alone what the user has chosen with options of Node. */
 export function configureHeap(budgetBytes: number): void {
-  const given = [...process.execArgv, process.env['NODE_OPTIONS']].join(' ');
+  const given = nodeOptions();
   if (!/--heap.growing/.test(given)) limitGrowth(budgetBytes, !/for.size/.test(given));
   // Otherwise it marks the whole heap after a fixed amount of new buffers, so that writes get slower with the number of keys.
-  if (!/external.memory/.test(given)) countBuffersInHeapLimit();
+  if (!/external.memory/.test(given)) countBuffers(budgetBytes);
   const { youngGeneration } = sharesOf(budgetBytes);
   if (!/--m(ax|in).semi.space/.test(given)) limitYoungGeneration(youngGeneration);
   // Up to 64 MiB of buffers die between two collections, and as many again while a background thread frees them.
@@ -60,6 +62,19 @@ function limitGrowth(budgetBytes: number, releasesPages: boolean): void {
     if (isNear === wasNear) return;
     wasNear = isNear;
     if (releasesPages) setFlagsFromString(isNear ? '--optimize-for-size' : '--no-optimize-for-size');
+  });
+}
+
+/** V8 would collect without a pause once the buffers that it counts are much larger than its heap may become. */
+function countBuffers(budgetBytes: number): void {
+  let counts = true;
+  countBuffersInHeapLimit();
+  const limitBytes = heapLimitBytes();
+  if (limitBytes >= budgetBytes) return;
+  nowAndAfterCollections(() => {
+    const fits = getHeapStatistics().external_memory < limitBytes;
+    if (fits !== counts) countBuffersInHeapLimit(fits);
+    counts = fits;
   });
 }
 

@@ -27,9 +27,9 @@ it.each([
   expect(problem(flags, { [meant]: value }, meant.endsWith('CONFIG_FILE') ? 'name: a' : undefined)).toBeUndefined();
 });
 
-it('any one slip in the variable of the data directory prevents a new member', () => {
+it('any one slip in the variable of the data directory prevents a new member', async () => {
   const slips = fc.tuple(fc.integer({ min: 5, max: 12 }), fc.nat(1), fc.constantFrom('', 'X', '_'));
-  fc.assert(
+  await fc.assert(
     fc.property(slips, ([at, removed, added]) => {
       const typed = [...'ETCD_DATA_DIR'].toSpliced(at, removed, added).join('');
       expect(problem([], { [typed]: '/volume' }) === undefined).toBe(typed === 'ETCD_DATA_DIR');

@@ -1,5 +1,5 @@
 import { type Clock, Deferred, type Logger, messageOf, pause, type Timer } from '@kontiki/std';
-import { estimatedBytes, type Stored, THRESHOLDS } from '../memory/states.js';
+import { estimatedBytes, fullestOf, type Stored, THRESHOLDS } from '../memory/states.js';
 
 /** A run starts at this share of the quota or of the memory budget. */
 const START_SHARE = 0.8;
@@ -96,7 +96,7 @@ export class EmergencyCompaction {
 
   /** 0 if a compaction would free next to nothing. */
   #memoryUsage(): number {
-    const stored = this.#ports.memory?.stored;
+    const stored = this.#ports.memory && fullestOf(this.#ports.memory.stored);
     if (stored === undefined || stored.data.historyBytes + stored.fileBytes < MIN_GAIN_SHARE * stored.budgetBytes)
       return 0;
     return estimatedBytes(stored) / stored.budgetBytes;

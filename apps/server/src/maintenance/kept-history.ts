@@ -1,6 +1,6 @@
 import type { MvccStore } from '@kontiki/mvcc';
 import { type Clock, type Logger, messageOf, noopLogger, type Timer } from '@kontiki/std';
-import { estimatedBytes, type Stored } from '../memory/states.js';
+import { estimatedBytes, fullestOf, type Stored } from '../memory/states.js';
 import { AutoCompaction, type AutoCompactionPolicy, isCompacted } from './auto-compaction.js';
 
 /** History beyond the retention may take at most this share of the quota, and of the memory budget. */
@@ -111,7 +111,7 @@ export class KeptHistory {
     const bytes = entries[0]?.history.bytes ?? 0;
     if (bytes > Math.min(this.#minBytes, MAX_SHARE * (quota.limitBytes ?? Number.POSITIVE_INFINITY))) return true;
     if (memory === undefined) return false;
-    const { data, fileBytes, budgetBytes } = memory.stored;
+    const { data, fileBytes, budgetBytes } = fullestOf(memory.stored);
     // Files on tmpfs use memory.
     return data.historyBytes + Math.min(bytes, fileBytes) > MAX_SHARE * budgetBytes;
   }
@@ -122,7 +122,7 @@ export class KeptHistory {
     if (database.sizeBytes() >= NEAR_LIMIT_SHARE * (quota.limitBytes ?? Number.POSITIVE_INFINITY)) return 'quota';
     if (trouble.has('low_space')) return 'disk space';
     if (memory === undefined) return undefined;
-    const { stored } = memory;
+    const stored = fullestOf(memory.stored);
     return memory.isLow || estimatedBytes(stored) >= NEAR_LIMIT_SHARE * stored.budgetBytes
       ? 'memory budget'
       : undefined;

@@ -1,4 +1,5 @@
 import { LeaseTable } from '@kontiki/lease';
+import { bindingHeapLimit, keyHeapBytesOf } from '../memory/heap-estimate.js';
 import { Holdings } from '../memory/holdings.js';
 import { Renewers } from '../memory/renewers.js';
 import { logAlarm } from '../observability/events.js';
@@ -41,6 +42,10 @@ export async function loadTables(
     idleMs: dependencies.limits?.leaseIdleMs ?? LEASE_IDLE_MS,
     ...(options.leases.checkpoint && { checkpointMs: LEASE_CHECKPOINT_MS }),
   });
+  const heapLimitBytes = bindingHeapLimit(
+    dependencies.processMemory?.heap?.limitBytes,
+    options.limits.memoryBudgetBytes,
+  );
   const tables = await openTables({
     backend,
     clusterId,
@@ -54,6 +59,7 @@ export async function loadTables(
       compactionHashes: COMPACTION_HASHES,
       metrics: metrics.mvcc,
       rangeCacheBytes: dependencies.shares.rangeCache,
+      ...(heapLimitBytes !== undefined && { keyHeapBytes: keyHeapBytesOf(heapLimitBytes) }),
       indexSavePauseMs,
       ...dependencies.limits?.mvcc,
       watch: {

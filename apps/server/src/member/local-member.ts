@@ -10,6 +10,7 @@ import { CorruptDataError, type CorruptionCheck } from '../maintenance/corruptio
 import { EmergencyCompaction } from '../maintenance/emergency-compaction.js';
 import type { MemberParts, Parts } from '../member-parts.js';
 import { estimateData, NO_DATA } from '../memory/estimate.js';
+import { estimateHeap } from '../memory/heap-estimate.js';
 import { MemoryGuard } from '../memory/memory-guard.js';
 import { Trouble } from '../observability/trouble.js';
 import { corruptionIn } from '../storage/corruption.js';
@@ -107,7 +108,7 @@ export async function openLocalMember(options: ServerOptions, dependencies: Memb
       index: storage.log.entries.at(-1)?.index ?? storage.log.snapshot?.index ?? 0,
       revision: tables.store.revision,
     };
-    let estimate = NO_DATA;
+    let [estimate, ofHeap] = [NO_DATA, NO_DATA];
     memory?.follow({
       estimate() {
         // While a snapshot is loaded the store has no index, which must not look like the end of a shortage.
@@ -120,8 +121,14 @@ export async function openLocalMember(options: ServerOptions, dependencies: Memb
         );
         return estimate;
       },
+      estimateHeap(limitBytes) {
+        if (tables.store.paused === undefined)
+          ofHeap = estimateHeap(tables.store, tables.leases, limitBytes, tables.renewers.bytes);
+        return ofHeap;
+      },
       clearCaches: () => tables.store.clearCaches(),
-      cached: tables.store.cached,
+      // Without a budget, the free memory belongs to the program around the member.
+      ...(context.options.limits.memoryBudgetBytes !== undefined && { cached: tables.store.cached }),
     });
     const snapshots = createSnapshots(context, storage, (...received) => raft.checkSnapshot(...received), memory);
     // Raft applies its first entry in the next event-loop iteration and then needs `proposer` and `member`: no `await`
@@ -189,8 +196,10 @@ function startEmergencyCompaction(
 
 function guardMemory({ options, dependencies, trouble, sharedClock, onStop }: StartContext): MemoryGuard | undefined {
   const { processMemory: memory, metrics, logger } = dependencies;
-  const { memoryBudgetBytes: budgetBytes, maxRequestBytes } = options.limits;
-  if (budgetBytes === undefined || memory === undefined) return undefined;
+  const { memoryBudgetBytes, maxRequestBytes } = options.limits;
+  if (memory === undefined || (memoryBudgetBytes === undefined && memory.heap === undefined)) return undefined;
+  // Without a budget, only the limit of the heap can be reached.
+  const budgetBytes = memoryBudgetBytes ?? Number.MAX_SAFE_INTEGER;
   const { dataDirectory, walDirectory = dataDirectory } = options.member;
   const guard = new MemoryGuard({
     ...{ budgetBytes, maxRequestBytes, memory, trouble, clock: sharedClock },

@@ -7,8 +7,10 @@ const COLLECTION = { attempts: 20, intervalMs: 100 };
 
 type Dependencies = Pick<MemberDependencies, 'processMemory' | 'clock'>;
 
-/** Whether the budget has room for all that the process holds a second time, and for the garbage of loading it. */
+/** Whether the budget and the heap have room for all that the process holds a second time, and for the garbage of loading it. */
 export function hasRoomForSecondIndex({ limits }: ServerOptions, { processMemory }: Dependencies): boolean {
+  const heap = processMemory?.heap;
+  if (heap !== undefined && 3 * heap.usedBytes() > heap.limitBytes) return false;
   return 3 * (processMemory?.ownBytes() ?? 0) <= (limits.memoryBudgetBytes ?? Number.POSITIVE_INFINITY);
 }
 

@@ -1,6 +1,7 @@
 import { openSync, readFileSync, readSync } from 'node:fs';
 import { freemem, totalmem } from 'node:os';
-import { setFlagsFromString } from 'node:v8';
+import { getHeapStatistics, setFlagsFromString } from 'node:v8';
+import { resourceLimits } from 'node:worker_threads';
 import { containerLimitBytes, kernelMemoryMeter } from '../memory/container-limit.js';
 import type { ProcessMemory } from '../memory/memory-guard.js';
 import { tmpfsMeter } from './tmpfs-usage.js';
@@ -9,6 +10,9 @@ import { tmpfsMeter } from './tmpfs-usage.js';
 const PRESSURE_BYTES = 65 * 2 ** 20;
 const BUFFERS_IN_LIMIT = 'external-memory-accounted-in-global-limit';
 const WANTED_MS = 10_000;
+
+/** What V8 reserves for young objects, unless the machine is small. */
+const YOUNG = { maxBytes: 96 * 2 ** 20, maxShare: 1 / 4 };
 
 let areBuffersInLimit = false;
 let hotCacheBytes = 0;
@@ -43,10 +47,25 @@ export function availableMemoryBytes(): number {
   return Math.min(containerLimitBytes(readIfPossible), totalmem());
 }
 
+/** The options that Node was started with. Of two equal ones, the later one counts. */
+export function nodeOptions(): string {
+  return [process.env['NODE_OPTIONS'], ...process.execArgv].join(' ');
+}
+
+/** The limit of V8's old generation, in which all data lives. V8 tells only its sum with that of the young one. */
+export function heapLimitBytes(): number {
+  const totalBytes = getHeapStatistics().heap_size_limit;
+  const given = [...nodeOptions().matchAll(/--max.old.space.size=(\d+)/g)].at(-1)?.[1];
+  const statedBytes = Number(given ?? resourceLimits.maxOldGenerationSizeMb) * 2 ** 20;
+  // The program may have changed the variable since its start.
+  const isInEffect = statedBytes <= totalBytes && statedBytes > 0;
+  return isInEffect ? statedBytes : totalBytes - Math.min(YOUNG.maxBytes, YOUNG.maxShare * totalBytes);
+}
+
 /** Makes buffers count towards the limit at which V8 collects its heap, instead of a fixed limit of their own. */
-export function countBuffersInHeapLimit(): void {
-  areBuffersInLimit = true;
-  setFlagsFromString(`--${BUFFERS_IN_LIMIT}`);
+export function countBuffersInHeapLimit(counts = true): void {
+  areBuffersInLimit = counts;
+  setFlagsFromString(`--${counts ? '' : 'no-'}${BUFFERS_IN_LIMIT}`);
 }
 
 /** Makes V8 begin an incremental collection, with a buffer that is never written and so takes no memory. */
@@ -77,6 +96,7 @@ export const processMemory: ProcessMemory = {
     const { heapTotal, arrayBuffers } = process.memoryUsage();
     return heapTotal + arrayBuffers;
   },
+  heap: { limitBytes: heapLimitBytes(), usedBytes: () => getHeapStatistics().used_heap_size },
   onHotCache(bytes) {
     hotCacheBytes = bytes;
   },

@@ -1,6 +1,7 @@
 import type { Clock, Logger, Timer } from '@kontiki/std';
 import { ConnectionRoom } from './connection-room.js';
 import { type DataEstimate, NO_DATA } from './estimate.js';
+import { bindingHeapLimit, HEAP_BASE_BYTES } from './heap-estimate.js';
 import { hotCacheLimit, type MemoryUse } from './hot-cache-limit.js';
 import { type Action, type Allowance, next, type PolicyState, processSpareBytes, type Sample } from './policy.js';
 import { ADMISSION, estimatedBytes, type MemoryState, type RequestClass, type Stored, stateOf } from './states.js';
@@ -14,6 +15,8 @@ export interface ProcessMemory {
   ownBytes(): number;
   /** The heap and all buffers, garbage included. */
   allocatedBytes(): number;
+  /** The limit at which V8 ends the process, and what counts against it, garbage included. Absent: there is none. */
+  readonly heap?: { readonly limitBytes: number; usedBytes(): number };
   /** The memory of the machine, and how much of it the system cannot reclaim; undefined if that is unknown. */
   machineUse?(): MemoryUse | undefined;
   /** Called regularly with the size of the hot cache, so that garbage is not allowed to grow with it. */
@@ -35,6 +38,7 @@ const BYTES_PER_INACTIVE_CONNECTION = 2 ** 21;
 
 interface Data {
   estimate(): DataEstimate;
+  estimateHeap?(limitBytes: number): DataEstimate;
   clearCaches(): void;
   readonly cached?: { readonly hotCacheBytes: number; limitHotCache(maxBytes: number, nowMs: number): void };
 }
@@ -114,12 +118,24 @@ export class MemoryGuard {
 
   get stored(): Stored {
     const data = this.#data?.estimate() ?? NO_DATA;
-    return { budgetBytes: this.#options.budgetBytes, data, fileBytes: this.#charges.fileBytes };
+    return { budgetBytes: this.#options.budgetBytes, data, fileBytes: this.#charges.fileBytes, heap: this.#heap };
+  }
+
+  get #heap(): Stored | undefined {
+    const limitBytes = bindingHeapLimit(this.#options.memory.heap?.limitBytes, this.#options.budgetBytes);
+    if (limitBytes === undefined) return undefined;
+    const data = this.#data?.estimateHeap?.(limitBytes) ?? NO_DATA;
+    return { budgetBytes: limitBytes, data, fileBytes: 0, baseBytes: HEAP_BASE_BYTES };
   }
 
   /** For the data of this moment, so that admission does not depend on the time of the last sample. */
   get state(): MemoryState {
     return stateOf(this.stored, this.#policy.nearOom.holds);
+  }
+
+  get #isHeapFull(): boolean {
+    const heap = this.#heap;
+    return heap !== undefined && stateOf(heap, false) !== 'normal';
   }
 
   get isLow(): boolean {
@@ -145,7 +161,8 @@ export class MemoryGuard {
   #remedy(): string {
     const { open = 0, bytes = 0 } = this.#clients?.room ?? {};
     const areMany = bytes >= this.#options.budgetBytes / 8;
-    return `${areMany ? `close some of the ${open} client connections, ` : ''}delete keys and compact to a revision after the deletes`;
+    const raise = !this.#isHeapFull ? '' : "raise the limit of Node's heap with --max-old-space-size, or ";
+    return `${raise}${areMany ? `close some of the ${open} client connections, ` : ''}delete keys and compact to a revision after the deletes`;
   }
 
   #sample(): Sample {
@@ -214,9 +231,11 @@ export class MemoryGuard {
   #reason(sample: Sample): string {
     const { name, allowance } = this.#policy;
     const files = sample.fileBytes > 0 ? `, ${sample.fileBytes} for files on tmpfs` : '';
+    const fullest = this.#isHeapFull ? sample.heap! : sample;
+    const use = fullest === sample ? `, ${allowance.usedBytes} are in use and` : " in Node's heap,";
     return (
-      `the memory state is ${name}: of ${sample.budgetBytes} bytes, ${allowance.usedBytes} are in use and the data needs ` +
-      `${estimatedBytes(sample)} (${Math.ceil(sample.data.historyBytes)} for history${files}): ${this.#remedy()}, ` +
+      `the memory state is ${name}: of ${fullest.budgetBytes} bytes${use} the data needs ` +
+      `${estimatedBytes(fullest)} (${Math.ceil(fullest.data.historyBytes)} for history${files}): ${this.#remedy()}, ` +
       'or give all members more memory; --emergency-compaction-retention compacts history automatically'
     );
   }

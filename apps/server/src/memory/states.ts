@@ -26,21 +26,38 @@ export interface Stored {
   readonly data: DataEstimate;
   /** The files of the member that are on tmpfs. */
   readonly fileBytes: number;
+  /** What is needed without data. Default: that of a process. */
+  readonly baseBytes?: number;
+  /** The same for V8's heap, if its limit is below the budget. */
+  readonly heap?: Stored | undefined;
 }
 
-export function estimatedBytes({ data, fileBytes }: Stored): number {
-  return Math.ceil(BASE_BYTES + data.liveBytes + data.historyBytes + fileBytes);
+export function estimatedBytes({ data, fileBytes, baseBytes = BASE_BYTES }: Stored): number {
+  return Math.ceil(baseBytes + data.liveBytes + data.historyBytes + fileBytes);
+}
+
+/** The process or its heap, whichever the data fills more. */
+export function fullestOf(stored: Stored): Stored {
+  const { heap } = stored;
+  const shareOf = (each: Stored): number => estimatedBytes(each) / each.budgetBytes;
+  return heap !== undefined && shareOf(heap) > shareOf(stored) ? heap : stored;
 }
 
 /** @param isNearOom  whether the measured memory stays close to the budget, whatever the estimate says */
 export function stateOf(stored: Stored, isNearOom: boolean): MemoryState {
-  const { budgetBytes, data } = stored;
+  const state = stateWithin(stored, isNearOom);
+  const ofHeap = stored.heap === undefined ? state : stateWithin(stored.heap, false);
+  return MEMORY_STATES.indexOf(ofHeap) > MEMORY_STATES.indexOf(state) ? ofHeap : state;
+}
+
+function stateWithin(stored: Stored, isNearOom: boolean): MemoryState {
+  const { budgetBytes, data, baseBytes = BASE_BYTES } = stored;
   const total = estimatedBytes(stored) / budgetBytes;
   if (isNearOom) return total >= THRESHOLDS.exhausted ? 'exhausted' : 'critical';
   if (total < THRESHOLDS.full) return 'normal';
   // A store can be above its budget after a restore. Kubernetes must still update objects to delete them, so existing
   // keys alone never lead beyond `full`.
-  const share = total - Math.max(0, (BASE_BYTES + data.liveBytes) / budgetBytes - THRESHOLDS.full);
+  const share = total - Math.max(0, (baseBytes + data.liveBytes) / budgetBytes - THRESHOLDS.full);
   if (share >= THRESHOLDS.exhausted) return 'exhausted';
   return share >= THRESHOLDS.critical ? 'critical' : 'full';
 }

@@ -164,6 +164,37 @@ describe('BTree', () => {
     }
   });
 
+  it('keeps no more keys as strings than its limit and a few leaves, whatever is added and removed', async () => {
+    const keyOf = fc.nat(3000);
+    const many = fc.array(fc.record({ from: keyOf, stride: fc.constantFrom(1, 7, 131), removes: fc.boolean() }), {
+      minLength: 20,
+      maxLength: 20,
+    });
+    await fc.assert(
+      fc.property(many, fc.constantFrom(0, 10_000), (runs, maxBytes) => {
+        const tree = new BTree();
+        tree.strings.maxBytes = maxBytes;
+        const model = new Map<string, Entry>();
+        for (const { from, stride, removes } of runs) {
+          for (let i = 0; i < 700; i++) {
+            const key = (from + i * stride) % 3000;
+            apply(tree, model, removes ? { kind: 'remove', key } : { kind: 'change', key, dead: false }, 2);
+          }
+          let strings = 0;
+          const visit = (leaf: Leaf): boolean => {
+            if (leaf.packed === undefined) strings += leaf.width;
+            return true;
+          };
+          tree.walk('', null, { enter: () => true, visit });
+          // Each has at least 30 bytes.
+          expect(strings).toBeLessThanOrEqual(maxBytes / 30 + 3 * MAX_WIDTH);
+        }
+        expect(read(tree)).toEqual(new Map([...model].toSorted(([a], [b]) => (a < b ? -1 : 1))));
+      }),
+      { numRuns: 10 },
+    );
+  });
+
   it('finds keys again after they have moved, and not after they are removed', async () => {
     const keys = 6_000;
     await fc.assert(

@@ -30,6 +30,7 @@ import {
 } from './btree-node.js';
 import { type Visitor, walk } from './btree-walk.js';
 import { CODE, isTombstoneCode, MAIN, ROW } from './generations.js';
+import { KeyStrings } from './key-strings.js';
 import { LeafHistory } from './leaf-history.js';
 import { type Older, removeNewest } from './older-versions.js';
 import { hashOfKey, NO_HINT, PathHints } from './path-hints.js';
@@ -61,6 +62,7 @@ export class BTree {
   /** Of all leaves. */
   readonly #rows: RowPool;
   #hints: PathHints | undefined;
+  readonly strings: KeyStrings = new KeyStrings();
 
   /** @param chunkLength  see older-versions.ts */
   constructor(chunkLength?: number, rows: RowPool = new RowPool()) {
@@ -200,19 +202,16 @@ export class BTree {
 
   /** Adds a key with its first version, directly after a `find` that returned false. */
   insert(key: Key, main: number, code: number, created: number, version: number): void {
-    if (this.leaf.keys.length === MAX_WIDTH) {
+    if (this.leaf.width === MAX_WIDTH) {
       this.#splitLeaf();
       this.at = NO_ENTRY;
       this.find(key);
     }
     const { leaf, at } = this;
-    const count = leaf.keys.length;
+    const count = leaf.width;
     if (leaf.rows.length === count * ROW) this.moveRows(leaf);
-    if (at === count) leaf.keys.push(key);
-    else {
-      leaf.keys.splice(at, 0, key);
-      leaf.rows.copyWithin((at + 1) * ROW, at * ROW, count * ROW);
-    }
+    this.strings.insert(leaf, at, key);
+    if (at < count) leaf.rows.copyWithin((at + 1) * ROW, at * ROW, count * ROW);
     leaf.history?.insertEntry(at, count);
     this.#size++;
     writeRow(leaf.rows, at, main, code, created, version);
@@ -260,9 +259,9 @@ export class BTree {
     const { leaf, at } = this;
     const dead = isTombstoneCode(leaf.rows[at * ROW + CODE]!) ? 1 : 0;
     this.#adjust(dead - 1, -dead - (leaf.history?.count(at) ?? 0), 0);
-    leaf.rows.copyWithin(at * ROW, (at + 1) * ROW, leaf.keys.length * ROW);
-    leaf.history?.removeEntry(at, leaf.keys.length);
-    leaf.keys.splice(at, 1);
+    leaf.rows.copyWithin(at * ROW, (at + 1) * ROW, leaf.width * ROW);
+    leaf.history?.removeEntry(at, leaf.width);
+    this.strings.remove(leaf, at);
     this.#size--;
     this.#rebalance();
     this.at = NO_ENTRY;
@@ -313,6 +312,7 @@ export class BTree {
     const right = new Leaf(this.#rows.take());
     // Insertions in ascending order would leave all leaves half empty: then the full one is not divided.
     const cut = at === MAX_WIDTH ? MAX_WIDTH - 1 : MAX_WIDTH / 2;
+    this.strings.unpack(leaf);
     right.keys = leaf.keys.slice(cut);
     leaf.keys = leaf.keys.slice(0, cut);
     right.rows.set(leaf.rows.subarray(cut * ROW));
@@ -325,6 +325,8 @@ export class BTree {
     leaf.live -= right.live;
     leaf.stale -= right.stale;
     this.#addSibling(this.#height, right, right.keys[0]!);
+    this.strings.repack(leaf);
+    this.strings.repack(right);
   }
 
   /** Inserts `node` to the right of the current node at `level`; all keys below it are >= `bound`. */
@@ -382,8 +384,13 @@ export class BTree {
 
   #mergeWithNext(parent: Branch, index: number, areLeaves: boolean): void {
     const next = parent.children[index + 1]!;
-    if (areLeaves) this.moveRows(parent.children[index] as Leaf);
-    mergeWithNext(parent, index, areLeaves);
-    if (areLeaves) this.#rows.release((next as Leaf).rows);
+    if (!areLeaves) return mergeWithNext(parent, index, false);
+    const leaf = parent.children[index] as Leaf;
+    this.moveRows(leaf);
+    this.strings.unpack(leaf);
+    this.strings.unpack(next as Leaf);
+    mergeWithNext(parent, index, true);
+    this.#rows.release((next as Leaf).rows);
+    this.strings.repack(leaf);
   }
 }

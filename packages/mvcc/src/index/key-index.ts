@@ -74,6 +74,11 @@ export class KeyIndex {
     return new IndexEncoder(this.#tree, options);
   }
 
+  /** See `MvccOptions.keyHeapBytes`. */
+  limitHeap(maxBytes: number): void {
+    this.#tree.strings.maxBytes = maxBytes;
+  }
+
   /** Number of keys that exist. */
   get live(): number {
     return this.#tree.root.live;

@@ -195,7 +195,9 @@ function encodeLeaves(
  */
 function packKeys(tree: BTree, parts: readonly LeafPart[], text: Uint8Array): void {
   const isWhole = ({ leaf, from, to }: LeafPart): boolean => to - from === leaf.width;
-  const unpacked = parts.filter((part) => isWhole(part) && part.leaf.packed === undefined);
+  // A leaf that `KeyStrings` has packed has left its part too.
+  const hasLeft = ({ packed }: Leaf): boolean => packed === undefined || packed.isAlone === true;
+  const unpacked = parts.filter((part) => isWhole(part) && hasLeft(part.leaf));
   if (unpacked.length <= parts.length * MAX_UNPACKED_SHARE) return;
   const kept = text.slice();
   const lengths = new Uint32Array(parts.reduce((sum, { from, to }) => sum + to - from, 0));
@@ -210,7 +212,7 @@ function packKeys(tree: BTree, parts: readonly LeafPart[], text: Uint8Array): vo
       textAt += length;
     }
     tree.moveRows(leaf);
-    if (isWhole(part)) leaf.pack(packed);
+    if (isWhole(part)) tree.strings.pack(leaf, packed);
   }
 }
 

@@ -1,7 +1,7 @@
 import { fromLatin1 } from '@kontiki/std';
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { hasPackedKeyAt, packedKeyAt, packedLowerBound, unpackKeys } from './packed-keys.js';
+import { hasPackedKeyAt, packAlone, packedKeyAt, packedLowerBound, splicePacked, unpackKeys } from './packed-keys.js';
 
 /** Few characters, so that keys share prefixes. */
 const key = fc.string({ unit: fc.constantFrom('\0', 'a', 'b', '\xff'), maxLength: 5 });
@@ -26,6 +26,21 @@ it('packed keys answer like a sorted array of strings', () =>
         expect(indexes.filter((i) => hasPackedKeyAt(packed, i, sought))).toEqual(
           indexes.filter((i) => keys[i] === sought),
         );
+      }
+    }),
+  ));
+
+it('keys are added to packed ones and removed as in an array', () =>
+  fc.assert(
+    fc.property(fc.array(key), fc.array(fc.tuple(fc.nat(), fc.option(key)), { size: 'medium' }), (keys, changes) => {
+      let packed = packAlone(keys);
+      for (const [place, added] of changes) {
+        if (added === null && keys.length === 0) continue;
+        const index = place % (keys.length + (added === null ? 0 : 1));
+        packed = splicePacked(packed, index, added ?? undefined);
+        if (added === null) keys.splice(index, 1);
+        else keys.splice(index, 0, added);
+        expect(unpackKeys(packed)).toEqual(keys);
       }
     }),
   ));

@@ -1,4 +1,4 @@
-import { toLatin1 } from '@kontiki/std';
+import { putLatin1, toLatin1 } from '@kontiki/std';
 import type { Key } from '../types.js';
 
 /**
@@ -13,6 +13,58 @@ export interface PackedKeys {
   readonly lengths: Uint32Array | Float64Array;
   readonly lengthsAt: number;
   readonly count: number;
+  /** Whether `text` and `lengths` are of this leaf only. They are changed in place then, and may have room to spare. */
+  readonly isAlone?: true;
+}
+
+/** The arrays of a leaf grow by this factor, so that few new keys need new ones. */
+const GROWTH = 1.25;
+
+export function packAlone(keys: readonly Key[]): PackedKeys {
+  const packed = allocate(
+    keys.length,
+    keys.reduce((sum, key) => sum + key.length, 0),
+  );
+  let at = packed.textAt;
+  for (const [i, key] of keys.entries()) {
+    packed.lengths[i] = key.length;
+    at = putLatin1(packed.text, at, key);
+  }
+  return packed;
+}
+
+/** Inserts `key` at an index, or removes the key there if it is undefined. The result replaces `packed`. */
+export function splicePacked(packed: PackedKeys, index: number, key: Key | undefined): PackedKeys {
+  const { count } = packed;
+  const before = lengthBetween(packed, 0, index);
+  const all = before + lengthBetween(packed, index, count);
+  const needed = all + (key?.length ?? 0);
+  const room = packed.text.length - packed.textAt;
+  let own = packed;
+  if (!packed.isAlone || packed.lengths.length === count || needed > room || 2 * GROWTH * needed < room) {
+    own = allocate(count + 1, needed);
+    own.lengths.set(packed.lengths.subarray(packed.lengthsAt, packed.lengthsAt + count));
+    own.text.set(packed.text.subarray(packed.textAt, packed.textAt + all), own.textAt);
+  }
+  const { text, textAt, lengths } = own;
+  const [start, end] = [textAt + before, textAt + all];
+  if (key === undefined) {
+    text.copyWithin(start, start + lengths[index]!, end);
+    lengths.copyWithin(index, index + 1, count);
+  } else {
+    text.copyWithin(start + key.length, start, end);
+    putLatin1(text, start, key);
+    lengths.copyWithin(index + 1, index, count);
+    lengths[index] = key.length;
+  }
+  return { text, textAt, lengths, lengthsAt: 0, count: count + (key === undefined ? -1 : 1), isAlone: true };
+}
+
+function allocate(count: number, characters: number): PackedKeys {
+  const slots = Math.ceil(GROWTH * count);
+  const textAt = slots * Uint32Array.BYTES_PER_ELEMENT;
+  const text = new Uint8Array(textAt + Math.ceil(GROWTH * characters));
+  return { text, textAt, lengths: new Uint32Array(text.buffer, 0, slots), lengthsAt: 0, count, isAlone: true };
 }
 
 export function unpackKeys({ text, textAt, lengths, lengthsAt, count }: PackedKeys): Key[] {
