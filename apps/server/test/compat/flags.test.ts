@@ -33,7 +33,9 @@ describe.skipIf(etcd === undefined)('each flag of etcd --help', () => {
       .map(([, name, stage, on]) => `${name} ${stage} ${on}`)
       .filter((gate) => !gate.startsWith('All'));
     const ours = [...FEATURE_GATES].map(([name, { stage, defaultValue }]) => `${name} ${stage} ${defaultValue}`);
-    expect(ours.sort()).toEqual([...new Set([...gates, 'NonBlockingDefrag BETA true', 'FollowerCommit ALPHA false'])].sort());
+    expect(ours.sort()).toEqual(
+      [...new Set([...gates, 'NonBlockingDefrag BETA true', 'FollowerCommit ALPHA false'])].sort(),
+    );
   });
 });
 

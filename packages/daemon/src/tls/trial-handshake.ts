@@ -1,5 +1,6 @@
 import { duplexPair } from 'node:stream';
 import { connect, createSecureContext, type SecureContextOptions, TLSSocket } from 'node:tls';
+import { systemResolver } from '@kontiki/std/node';
 
 /**
  * Performs a handshake in memory, in which both sides present their certificates and verify nothing. OpenSSL completes a
@@ -12,7 +13,12 @@ export async function tryHandshake(server: SecureContextOptions, client: SecureC
   const [listen, dial] = [server, client].map((options) => createSecureContext({ ca: [], ...options }));
   const [near, far] = duplexPair();
   const accepted = new TLSSocket(near, { isServer: true, secureContext: listen, requestCert: true });
-  const dialled = connect({ socket: far, secureContext: dial, rejectUnauthorized: false });
+  const dialled = connect({
+    socket: far,
+    lookup: systemResolver.lookup,
+    secureContext: dial,
+    rejectUnauthorized: false,
+  });
   try {
     await new Promise((resolve, reject) => {
       accepted.on('error', reject).once('secure', resolve);
