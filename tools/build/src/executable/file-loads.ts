@@ -32,6 +32,8 @@ export const FILE_LOADS: Readonly<Record<string, FileLoad>> = {
     expression: "new URL('../../../bin/kontikictl', import.meta.url)",
     replacement: urlOf('bin/kontikictl'),
   },
+  // It starts the same program again, so it needs no plain Node.
+  'apps/server/src/cli/raise-heap-limit.ts': { expression: 'process.execPath', replacement: "'/proc/self/exe'" },
   'packages/daemon/src/settings/file.ts': { expression: `${REQUIRE}('yaml')`, replacement: "require('yaml')" },
   // It is optional in the npm package, but nobody could add it to an executable.
   'packages/daemon/src/grpc-js/load.ts': {
