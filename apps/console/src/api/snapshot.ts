@@ -13,6 +13,7 @@ const PART_BYTES = 8 * 2 ** 20;
 
 /**
  * Reads a current snapshot of the member: the file that `kontikictl snapshot save` writes.
+ * @param mayBeStale  whether to take what the member has, as it must without a quorum
  * @returns its parts; `undefined` if the signal has aborted
  * @throws GatewayError, also if the snapshot is not complete
  */
@@ -20,11 +21,14 @@ export async function readSnapshot(
   gateway: Pick<Gateway, 'call' | 'download'>,
   signal: AbortSignal,
   onProgress: (bytes: number, totalBytes: number) => void,
+  { mayBeStale = false }: { readonly mayBeStale?: boolean } = {},
 ): Promise<Blob[] | undefined> {
   // A snapshot needs no quorum, so only a linearizable read shows that the member has the latest writes.
-  await gateway.call('kv/range', { key: btoa('\0'), count_only: true }, signal).catch((error: unknown) => {
-    if (!signal.aborted) throw error;
-  });
+  if (!mayBeStale) {
+    await gateway.call('kv/range', { key: btoa('\0'), count_only: true }, signal).catch((error: unknown) => {
+      if (!signal.aborted) throw error;
+    });
+  }
   const parts: Blob[] = [];
   const chunks: Uint8Array<ArrayBuffer>[] = [];
   let bytes = 0;

@@ -24,10 +24,14 @@ export interface Prepared {
   readonly limited: Required<Pick<CallOptions, 'timeoutMs'>>;
 }
 
-/** Reads the global flags and their environment variables. @throws Exit */
-export async function prepare(invocation: Invocation): Promise<Prepared> {
+/**
+ * Reads the global flags and their environment variables.
+ * @param variables  others that the command reads itself
+ * @throws Exit
+ */
+export async function prepare(invocation: Invocation, variables: readonly string[] = []): Promise<Prepared> {
   const { flags, host } = invocation;
-  const { log, endpoints, tlsFlags, credentials } = await readFlags(invocation);
+  const { log, endpoints, tlsFlags, credentials } = await readFlags(invocation, variables);
   await checkFolderCertificate(tlsFlags.cert, endpoints);
   const print = await createPrinter(flags.text('write-out'), flags.isOn('hex'), host);
   const settings = { ...limitsOf(flags), endpoints, tls: readTls(tlsFlags), credentials };
@@ -50,11 +54,12 @@ export async function readSettings(invocation: Invocation): Promise<Pick<Prepare
 
 async function readFlags(
   invocation: Invocation,
+  variables: readonly string[] = [],
 ): Promise<Pick<Settings, 'endpoints' | 'credentials'> & { readonly log: Log; readonly tlsFlags: TlsFlags }> {
   const { command, flags, host } = invocation;
   const log = new Log(host.stderr);
   const inherited = inheritedFlags(command);
-  const known = nameOf(command.command) === 'watch' ? WATCH_VARIABLES : [];
+  const known = nameOf(command.command) === 'watch' ? WATCH_VARIABLES : variables;
   applyEnvironment(flags, inherited, host.env, known, log);
   if (flags.isOn('debug')) {
     const sorted = inherited.toSorted((a, b) => (a.name < b.name ? -1 : 1));

@@ -86,7 +86,13 @@ export async function* receive(source: Source): AsyncGenerator<Uint8Array, void,
   });
 }
 
-export async function writeFile(path: string, chunks: AsyncIterable<Uint8Array>, log: Log): Promise<void> {
+/** @param beforeRename  is called when the new file is complete, and an earlier one is still at `path` */
+export async function writeFile(
+  path: string,
+  chunks: AsyncIterable<Uint8Array>,
+  log: Log,
+  beforeRename?: () => Promise<void>,
+): Promise<void> {
   const partPath = `${path}.part`;
   const opening = writeWholeFile(partPath, '', { mode: 0o600 }).then(() => nodeFileSystem.open(partPath, 'write'));
   const file = await opening.catch((error: unknown) => {
@@ -98,6 +104,7 @@ export async function writeFile(path: string, chunks: AsyncIterable<Uint8Array>,
       throw interrupted((error as Error).message, error);
     });
     await file.close();
+    await beforeRename?.();
     await rename(partPath, path).catch((error: unknown) => {
       throw interrupted(`could not rename ${partPath} to ${path} (${systemMessage('rename', path, error)})`);
     });

@@ -4,6 +4,8 @@ import { Log } from '../process/log.js';
 import { type CallOptions, Session } from '../session/session.js';
 import type { Settings } from '../session/settings.js';
 
+export const SAVE_STALE = 'add --consistency=s to save what that member has, or set ETCDCTL_CONSISTENCY=s';
+
 /** A member that is down is no fault here. */
 const SILENT = new Log({ write: () => {} });
 
@@ -46,11 +48,7 @@ export async function chooseSnapshotSource(settings: Settings, limited: CallOpti
     chosen === undefined
       ? `no endpoint is known to be up to date (${failures.join('; ')})`
       : 'the endpoints do not have one leader';
-  throw new Exit(
-    ExitCode.Interrupted,
-    `${cause}: run \`kontikictl doctor\`, or name one member and add --consistency=s to save what it has`,
-    {
-      cause: chosen === undefined ? firstError : undefined,
-    },
-  );
+  throw new Exit(ExitCode.Interrupted, `${cause}: run \`kontikictl doctor\`, or name one member and ${SAVE_STALE}`, {
+    cause: chosen === undefined ? firstError : undefined,
+  });
 }

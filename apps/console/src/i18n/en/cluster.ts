@@ -54,7 +54,7 @@ export const cluster = {
   'health.prefixes': 'Prefixes at or near their quota: {prefixes}.',
   'health.prefixesRemedy': 'Writes that would exceed a quota fail. Delete keys, or raise it with kontikictl quota set.',
   'health.quorumRemedy':
-    'Start them again with their data, or repair the network. They may be serving without this member, so first run kontikictl doctor with all endpoints. Only if the data of most members is lost: restart one that has survived with --force-new-cluster (in a configuration file: “force-new-cluster: true”), then remove that setting. This removes all other members, and loses writes that only they had.',
+    'Start them again with their data, or repair the network. They may be serving without this member, so first run kontikictl doctor with all endpoints. Only if the data of most members is lost: run kontikictl cluster recover, or without a cluster folder restart one that has survived with --force-new-cluster (in a configuration file: “force-new-cluster: true”), then remove that setting. This removes all other members, and loses writes that only they had.',
   'health.remedy':
     'Start them again with their data, or repair the network. Remove a member only if its data is lost, then add a new one.',
   'health.silent': 'No connection to {members}.',
@@ -133,6 +133,7 @@ export const cluster = {
   'snapshot.preparing': 'The member is writing it…',
   'snapshot.purpose': 'All data of this member in one file, for kontikictl snapshot restore.',
   'snapshot.saved': 'Complete: {file}. It has all keys and the hashes of passwords, so keep it safe.',
+  'snapshot.stale': 'This member has no leader, so the file may lack the latest writes.',
   'trouble.corruption': 'corrupt data',
   'trouble.corruptionRemedy':
     'Compare the members’ data with kontikictl doctor. If this data is wrong, use kontikictl member rebuild. A single member is restored from a backup.',

@@ -51,7 +51,7 @@ export const cluster: Readonly<Record<keyof typeof english, string>> = {
   'health.prefixes': '已达到或接近配额的前缀：{prefixes}。',
   'health.prefixesRemedy': '超出配额的写入会失败。请删除键，或用 kontikictl quota set 提高配额。',
   'health.quorumRemedy':
-    '请使用原有数据重新启动它们，或修复网络。它们可能正在没有此成员的情况下提供服务，因此请先使用所有端点运行 kontikictl doctor。仅当多数成员的数据已丢失时：使用 --force-new-cluster（在配置文件中为“force-new-cluster: true”）重新启动一个幸存的成员，然后删除该设置。这会移除所有其他成员，仅存于这些成员上的写入将丢失。',
+    '请使用原有数据重新启动它们，或修复网络。它们可能正在没有此成员的情况下提供服务，因此请先使用所有端点运行 kontikictl doctor。仅当多数成员的数据已丢失时：运行 kontikictl cluster recover；如果没有集群文件夹，则使用 --force-new-cluster（在配置文件中为“force-new-cluster: true”）重新启动一个幸存的成员，然后删除该设置。这会移除所有其他成员，仅存于这些成员上的写入将丢失。',
   'health.remedy': '请使用原有数据重新启动它们，或修复网络。仅当数据已丢失时才移除成员，然后添加新成员。',
   'health.silent': '无法连接 {members}。',
   'health.silentExplained': '其余成员仍构成多数：集群可以工作。还可以发生故障的成员数：{spare}。',
@@ -122,6 +122,7 @@ export const cluster: Readonly<Record<keyof typeof english, string>> = {
   snapshot: '下载快照',
   'snapshot.preparing': '成员正在生成快照…',
   'snapshot.purpose': '将此成员的全部数据保存为一个文件，可用 kontikictl snapshot restore 恢复。',
+  'snapshot.stale': '此成员没有领导者，因此该文件可能缺少最新的写入。',
   'snapshot.saved': '已完成：{file}。其中包含所有键和密码哈希，请妥善保管。',
   'trouble.corruption': '数据损坏',
   'trouble.corruptionRemedy':

@@ -44,7 +44,7 @@ export function Maintenance({ state, isReadOnly, onChanged }: MaintenanceProps):
     <section class="card">
       <h2>{t('maintenance')}</h2>
       <ul class="tasks">
-        <Snapshot />
+        <Snapshot mayBeStale={!hasLeader} />
         {(isReadOnly ? [] : ACTIONS).map((action) => (
           <li key={action}>
             <button

@@ -13,13 +13,14 @@ import { Scratch } from '../storage/scratch.js';
 import { listAll, readUpTo, type Storage } from '../storage/storage.js';
 import { besideDataDirectory, isUrl, openDecryptor, openEncryptor, openStorage, scratchOf } from './open.js';
 
-const AGE_MAGIC = 'age-encryption.org/';
+export const AGE_MAGIC = 'age-encryption.org/';
 
 type Chunks = AsyncIterable<Uint8Array>;
 
 /** Where `snapshot save` writes, as far as the flags of this program say. */
 export interface SnapshotTarget {
   encode(chunks: Chunks): Chunks;
+  readonly isEncrypted: boolean;
   /** Undefined for a file on this machine. */
   readonly upload: ((chunks: Chunks) => Promise<void>) | undefined;
 }
@@ -30,10 +31,11 @@ export function openSnapshotTarget(flags: Flags, path: string): Promise<Snapshot
     const encryptor = await openEncryptor(flags);
     const encode = (chunks: Chunks): Chunks => encryptor?.encrypt(chunks) ?? chunks;
     const { storage, name } = await openObject(flags, path);
-    if (!isUrl(path)) return { encode, upload: undefined };
+    const target = { encode, isEncrypted: encryptor !== undefined };
+    if (!isUrl(path)) return { ...target, upload: undefined };
     if ((await sizeOf(storage, name)) !== undefined)
       throw new BackupError('EXISTS', `${path} exists: choose another name`);
-    return { encode, upload: (chunks) => explained(ExitCode.Interrupted, () => storage.create(name, chunks)) };
+    return { ...target, upload: (chunks) => explained(ExitCode.Interrupted, () => storage.create(name, chunks)) };
   });
 }
 
