@@ -180,6 +180,7 @@ it.each([
 it('forces nothing while a majority may run elsewhere', () => {
   const far: Change = { client: 'unreachable', peer: 'unreachable' };
   expect(remedyOf({ a: alone, b: far, c: far })).not.toMatch(/force-new-cluster|member remove/);
+  for (const lost of [far, down]) expect(remedyOf({ a: alone, b: lost, c: lost })).toContain('cluster recover');
   expect(remedyOf({ a: alone, b: down, c: down })).toContain('--force-new-cluster');
   expect(remedyOf({ a: alone, b: down, c: down })).not.toContain('forced.json');
   expect(remedyOf({ a: { ...alone, forcesNewCluster: true }, b: down, c: down })).toContain('forced.json');

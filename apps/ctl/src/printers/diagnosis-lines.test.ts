@@ -30,3 +30,14 @@ it('a fault comes first, with its steps, and is counted apart from advice', () =
 it('advice that needs no action leaves the closing line as it is', () => {
   expect(linesOf(finding('unsafe-no-fsync', 'advice')).at(-1)).toBe('No problems found.');
 });
+
+it('without a quorum, each member that is down takes one line, and other causes are shown in full', () => {
+  const down = finding('member-down', 'warning');
+  const lines = linesOf(finding('certificate', 'critical'), finding('quorum-lost', 'critical'), down, down, ...UNSAFE);
+  expect(lines.filter((line) => line === '  1. A step')).toHaveLength(2);
+  expect(lines.filter((line) => line.includes('member-down'))).toEqual(
+    Array(2).fill('WARNING: Summary [member-down] A step.'),
+  );
+  expect(lines.join()).not.toContain('open-access');
+  expect(lines.at(-1)).toBe('4 faults need action.');
+});

@@ -18,9 +18,11 @@ export function diagnosisLines(diagnosis: Diagnosis): readonly string[] {
       .join('  ')
       .trimEnd(),
   );
+  const head = members.length === 0 ? [] : [...table, ''];
+  if (findings.some(({ rule }) => rule === 'quorum-lost')) return [...head, ...lostQuorumLines(diagnosis)].map(forCell);
   const advice = findings.filter(isStandingAdvice).flatMap(adviceLines);
   return [
-    ...(members.length === 0 ? [] : [...table, '']),
+    ...head,
     ...findings.filter((finding) => !isStandingAdvice(finding)).flatMap(findingLines),
     ...memberReportLines(diagnosis),
     ...(advice.length === 0 ? [] : ['Advice for production:', ...advice, '']),
@@ -29,6 +31,25 @@ export function diagnosisLines(diagnosis: Diagnosis): readonly string[] {
     ...(settingDifferences.length === 0 ? [] : ['Some settings differ between members: see the list above.']),
     closingLine(diagnosis),
   ].map(forCell);
+}
+
+/** Leaves out the symptoms of a lost quorum, and whatever can wait, so that its remedy stays on the screen. */
+function lostQuorumLines(diagnosis: Diagnosis): readonly string[] {
+  const faults = diagnosis.findings.filter((finding) => finding.severity !== 'advice' && !isStandingAdvice(finding));
+  const isDown = ({ rule }: Finding): boolean => rule === 'member-down';
+  const down = faults.filter(isDown).map((each) => `${headingOf(each)} ${each.remedy[0]!.text}.`);
+  const warnings = diagnosis.warnings.filter(({ state }) => state === 'current');
+  return [
+    ...faults.filter((finding) => !isDown(finding)).flatMap(findingLines),
+    ...(down.length === 0 ? [] : [...down, '']),
+    ...memberReportLines({ ...diagnosis, warnings, settingDifferences: [] }),
+    'The other warnings, the advice, and what was not checked are shown with --write-out json.',
+    closingLine({ ...diagnosis, findings: faults }),
+  ];
+}
+
+function headingOf({ severity, summary, rule }: Finding): string {
+  return `${severity.toUpperCase()}: ${summary} [${rule}]`;
 }
 
 /** Counts faults and unsafe settings apart. Both cause the exit code 1. */
@@ -52,9 +73,10 @@ function adviceLines({ rule, summary, evidence, guide }: Finding): readonly stri
   return items.map((text) => `  - ${text} See ${guide} [${rule}]`);
 }
 
-function findingLines({ rule, severity, summary, evidence, remedy, guide }: Finding): readonly string[] {
+function findingLines(finding: Finding): readonly string[] {
+  const { evidence, remedy, guide } = finding;
   return [
-    `${severity.toUpperCase()}: ${summary} [${rule}]`,
+    headingOf(finding),
     ...evidence.map((text) => `  - ${text}`),
     '  What to do:',
     ...remedy.flatMap(({ text, command }, i) =>

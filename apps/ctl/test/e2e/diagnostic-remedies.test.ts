@@ -43,7 +43,7 @@ it.skipIf(findEtcd() === undefined)('the peer URL of an etcd without a quorum sh
 
   const endpoints = [m1.clientUrl, m2.clientUrl];
   const [silent] = await diagnose(endpoints, 'none-serving');
-  expect(silent!.remedy.at(-1)!.text).toContain('Add the present peer URLs');
+  expect(silent!.remedy[1]!.text).toContain('Add the present peer URLs');
   const [peer] = await diagnose([...endpoints, m1.peerUrl, m2.peerUrl], 'endpoint-is-peer');
   expect(peer!.evidence.join()).toContain(`m2=${m2.peerUrl}`);
 });

@@ -57,7 +57,7 @@ function lastResort(cluster: Cluster, missing: readonly Member[]): readonly Step
   const isAllKnown = cluster.hasList && cluster.members.every((member) => member.server || isStopped(member));
   if (survivor === undefined || survivor.isLearner || survivor.server.waitingState === 'joining' || !isAllKnown) {
     const text =
-      'Force nothing yet: the other members may be running as a majority that cannot be reached from here. Check on their machines, and follow the guide only if their data is lost';
+      'Force nothing yet: the other members may be running as a majority that cannot be reached from here. Check on their machines, and only if their data is lost, run `kontikictl cluster recover`, or without a cluster folder follow the guide';
     return [{ text }];
   }
   const again = survivor.server.forcesNewCluster

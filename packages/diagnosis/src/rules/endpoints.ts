@@ -148,6 +148,9 @@ function noneServing(endpoints: readonly EndpointFacts[]): Finding {
       {
         text: 'Add the present peer URLs to the endpoints, and run this command again. It reads the stored membership there',
       },
+      {
+        text: 'Only if the data of most members is lost: run `kontikictl cluster recover`, or without a cluster folder follow docs/guides/lose-the-quorum.md',
+      },
     ],
     guide: isMajority ? 'docs/guides/change-addresses.md' : 'docs/guides/lose-the-quorum.md',
   };
