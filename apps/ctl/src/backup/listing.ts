@@ -22,6 +22,8 @@ export interface BackupListing {
   /** Where the cluster was restored or replaced, each from the last revision before to the first one after. */
   readonly newHistories: readonly RevisionRange[];
   readonly fulls: readonly ListedSnapshot[];
+  /** Whether the file with the last changes cannot be read. */
+  readonly isEndUnknown: boolean;
   /** Of all files. */
   readonly bytes: number;
 }
@@ -34,6 +36,7 @@ export function listBackup(catalog: Catalog): BackupListing {
     breaks.flatMap(({ kind, ...range }) => (kind === wanted ? range : []));
   return {
     clusterId: catalog.records.at(-1)?.clusterId ?? '0',
+    isEndUnknown: catalog.isEndUnknown,
     ranges: restorable,
     keysOnly,
     gaps: ofKind('gap'),

@@ -123,7 +123,7 @@ export function jsonRenderers({ stdout }: Host, { isHex }: PrinterOptions): Rend
         }),
         findings: findings.map((finding) => ({ ...finding })),
       }),
-    backup: ({ clusterId, ranges, keysOnly, gaps, fulls, bytes }) =>
+    backup: ({ clusterId, ranges, keysOnly, gaps, fulls, bytes, isEndUnknown }) =>
       write({
         clusterId,
         restorable: ranges.map(revisionsJson),
@@ -133,6 +133,7 @@ export function jsonRenderers({ stdout }: Host, { isHex }: PrinterOptions): Rend
           return { file: name, revision, time: formatTime(timeMs), size, chain };
         }),
         totalSize: bytes,
+        ...(isEndUnknown && { isEndUnknown }),
       }),
     moveLeader: headOnly,
     downgradeValidate: downgrade,

@@ -28,6 +28,9 @@ export interface Data {
   learners: bigint[];
   hasForceRecord?: boolean;
   damage?: string;
+  isMarkedRemoved?: boolean;
+  /** For each entry at the end of the log that it has not applied, whether it is known to be committed. */
+  unapplied?: boolean[];
 }
 
 export class FakeMachine {
@@ -66,7 +69,7 @@ export class FakeSite implements Disposable {
   forces = 0;
   /** After so many further changes, every connection is broken. */
   changesUntilCut = Infinity;
-  backup = { restorable: [] as { chain: number; lastRevision: number }[], problem: '' };
+  backup = { restorable: [{ chain: 1, lastRevision: 40 }], problem: '', isReadable: true };
   onSleep = () => {};
   #pids = 0;
   #nowMs = 0;
@@ -231,7 +234,7 @@ export class FakeSite implements Disposable {
       .split('\n');
     const outputs = calls.map((line) => {
       const words = line.match(/(?:'[^']*'|[^ '])+/g)!.map((word) => word.replaceAll("'", ''));
-      if (!QUESTION.test(line) && words[0] !== 'keep_paused') this.#change(machine.name, words[0]!);
+      if (!QUESTION.test(line)) this.#change(machine.name, words[0]!);
       if (words[0] !== 'answer') return this.#call(machine, words, input) ?? '';
       return `${Buffer.from(this.#call(machine, words.slice(1)) ?? '').toString('base64')}\n`;
     });
@@ -259,7 +262,10 @@ export class FakeSite implements Disposable {
       stored_revision: () => JSON.stringify({ hashRevision: data!.revision }),
       can_recover: () => (machine.isOld ? '' : 'recover'),
       verify_member: () => JSON.stringify(verification(data!)),
-      list_backup: () => JSON.stringify(this.backup),
+      list_backup: () => {
+        if (!this.backup.isReadable) throw new Error('Input/output error');
+        return JSON.stringify(this.backup);
+      },
       date: () => '1',
       backup_metrics: () => 'kontiki_backup_newest_point_timestamp_seconds 1',
       verify_backup: () => {
@@ -275,7 +281,7 @@ export class FakeSite implements Disposable {
       forget_force: () => void Object.assign(data!, { hasForceRecord: false }),
       set_aside: () => void (directories.set(a + b, data!) && directories.delete(a)),
     };
-    const others = /^(?:missing|free_bytes|export|install|service_directory|backup_directory|keep_paused|journalctl)$/;
+    const others = /^(?:missing|free_bytes|export|install|service_directory|backup_directory|journalctl)$/;
     return others.test(name!) ? '' : calls[name!]!();
   }
 
@@ -287,6 +293,8 @@ export class FakeSite implements Disposable {
     machine.config = String(machine.files.get(`/var/lib/kontiki/${machine.name}/config.yml`));
     const [data, isForced] = [machine.data, forcesNewCluster(machine.config)];
     if (data === undefined) return;
+    data.revision += data.unapplied?.filter(Boolean).length ?? 0;
+    data.unapplied &&= data.unapplied.filter((isCommitted) => !isCommitted);
     if (isForced && !data.hasForceRecord) {
       this.forces++;
       const revision = data.revision + Number(settingOf(machine.config, 'force-new-cluster-bump-amount'));
@@ -304,10 +312,14 @@ function segmentHead({ id, clusterId }: Data) {
   return Buffer.concat([lengths, record]);
 }
 
-function verification({ id, term, index, members, learners, damage }: Data) {
+function verification({ id, term, index, members, learners, damage, isMarkedRemoved, unapplied = [] }: Data) {
   return {
-    ...{ appliedIndex: index, lastIndex: index, lastTerm: term, isMember: members.includes(id) },
+    ...{ appliedIndex: index - unapplied.length, lastIndex: index, lastTerm: term, isMember: members.includes(id) },
     voters: members.filter((each) => !learners.includes(each)).map(String),
-    findings: damage ? [{ severity: 'damaged', problem: damage }] : [],
+    findings: [...(damage ? [damage] : []), ...(isMarkedRemoved ? ['snap/removed.txt'] : [])].map((path) => ({
+      path,
+      severity: 'damaged',
+      problem: path,
+    })),
   };
 }

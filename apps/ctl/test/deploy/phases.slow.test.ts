@@ -108,6 +108,9 @@ describe('recover', () => {
       'deploy --start m1,m2',
     ],
     ['an unreachable member that is not named', () => {}, ['m2'], 'recover --without m2,m3'],
+    ['a living member in place of a lost one', () => {}, ['m1', 'm2'], 'recover --without m2,m3 '],
+    ['a living member among the lost ones', () => {}, ['m1', 'm2', 'm3'], 'recover --without m2,m3 '],
+    ['a run that reaches no machine', (site) => Object.assign(site.at('m1'), { state: 'off' }), [], 'Check ssh'],
     ['a name that the folder lacks', () => {}, ['m2', 'm3', 'm7'], 'has no m7'],
     [
       'a named member whose peer port is open',
@@ -149,6 +152,44 @@ describe('recover', () => {
     );
     await site.recover({ ...LOST, allowsLostWrites: true });
     expect(site.at('m1').data!.revision).toBeGreaterThan(5_100_000_000);
+  });
+
+  it.each<[string, (site: FakeSite) => unknown]>([
+    ['Input/output error', (site) => Object.assign(site.backup, { isReadable: false })],
+    ['it has no restore point', (site) => Object.assign(site.backup, { restorable: [] })],
+    ['last changes is damaged', (site) => Object.assign(site.backup, { isEndUnknown: true })],
+    ['127.0.0.9 is unreachable', (site) => Object.assign(site.at('backup'), { state: 'off' })],
+  ])('goes on without reading the backup only when told to: %s', async (cause, change) => {
+    using site = await withoutQuorum();
+    change(site);
+    await expect(site.recover(LOST)).rejects.toThrow(new RegExp(`cannot be read.*${cause}.*--allow-lost-writes`));
+    expect(site.changes).toEqual([]);
+    await site.recover({ ...LOST, allowsLostWrites: true });
+    expect(site.hasLeader(site.at('m1'))).toBe(true);
+  });
+
+  it.each([true, false])('counts unapplied entries only after a start has applied them: %s', async (isCommitted) => {
+    using site = await withoutQuorum();
+    const m1 = site.at('m1');
+    m1.units.kontikid.pid = 0;
+    m1.data!.unapplied = [isCommitted];
+    site.backup.restorable = [{ chain: 1, lastRevision: 41 }];
+    await expect(site.recover(LOST)).rejects.toThrow(/up to revision 40.*up to 41.*systemctl start/);
+    m1.units.kontikid.isEnabled = true;
+    site.reboot(m1);
+    if (isCommitted) await site.recover(LOST);
+    else await expect(site.recover(LOST)).rejects.toThrow('--allow-lost-writes');
+    expect(site.forces).toBe(Number(isCommitted));
+  });
+
+  it('recovers a majority that does not start, because the force of a lost member has marked it as removed', async () => {
+    using site = await withoutQuorum(3, ['m3']);
+    for (const machine of [site.at('m1'), site.at('m2')]) {
+      machine.units.kontikid.pid = 0;
+      machine.data!.isMarkedRemoved = true;
+    }
+    await site.recover({ without: ['m3'] });
+    await expectRecovered(site, 'm1');
   });
 
   it('forces although an earlier force has left its record, and makes a read replica a voter', async () => {

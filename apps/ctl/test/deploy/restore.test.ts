@@ -199,12 +199,23 @@ it('accepts a new setting once it has been copied, and warns if the data exceeds
   expect(restore(w)).toMatchObject({ refusal: '', warning: expect.stringContaining('writes may be refused') });
 });
 
-it('prints a way back that starts the old cluster if a majority of it is left, and names the clients', () => {
+it('writes a way back that restores the data which most members have', () => {
   const w = world();
-  w.unreachable.add('m3');
-  expect(restore(w, { options: { without: ['m3'] } }).wayBack).toMatch(
-    /DISCARDS EVERY WRITE[\s\S]*restart all clients.*\n.*still lists m3[\s\S]*deploy --start m1,m2,backup --dir .\n$/,
+  w.cluster = undefined;
+  w.machines.m1.data = RESTORED;
+  expect(restore(w).wayBack).toMatch(
+    /m1 had, write @abc[\s\S]*DISCARDS EVERY WRITE[\s\S]*cluster restore --way-back ID@7 --replace-data/,
   );
+});
+
+it('stops the backup after the members, and before any data is exchanged', () => {
+  const { lines } = restore(world());
+  const at = lines.indexOf('backup: stop, and disable');
+  expect(lines.slice(at - 1, at + 2)).toEqual([
+    'm3: stop, and disable',
+    lines[at],
+    expect.stringContaining('in place'),
+  ]);
 });
 
 it('drops read replicas, learners and the members of --without, and stops those that it reaches', () => {
@@ -212,7 +223,7 @@ it('drops read replicas, learners and the members of --without, and stops those 
   w.unreachable.add('m3');
   w.cluster!.members[3]!.isLearner = true;
   w.folder.m5!['config.yml'] += 'read-replica: true\n';
-  const { lines, warning, wayBack } = restore(w, { options: { without: ['m3'] } });
+  const { lines, warning } = restore(w, { options: { without: ['m3'] } });
   expect(lines.filter((line) => /m[345]/.test(line))).toEqual([
     ...['m4: stop, and disable', 'm5: stop, and disable', 'm4: rename /data aside', 'm5: rename /data aside'],
     ...['take m3 out of the folder', 'take m4 out of the folder', 'take m5 out of the folder'],
@@ -221,7 +232,6 @@ it('drops read replicas, learners and the members of --without, and stops those 
   expect(warning).toMatch(
     /m3 is left out.*stay off.*cluster add m3=HOST.*\nm4 is left out of the cluster and the folder. To add/,
   );
-  expect(wayBack).toMatch(/cluster recover.*\nexit 1/);
 });
 
 it.each<[string, (w: World) => unknown, Case, string]>([

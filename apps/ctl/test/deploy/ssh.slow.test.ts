@@ -135,13 +135,11 @@ describe.skipIf(!canUnshare)('a remote shell', () => {
 
   describe('with limits of two seconds', () => {
     const request = (script: string, inputBytes = 0) => `${script.length} ${inputBytes}\n${script}`;
-    /** Nobody reads the output of this session, which has paused the backup. */
+    /** Nobody reads the output of this session. */
     const serve = () => {
-      bench.write('systemctl', `#!/bin/sh\necho "$@" > ${bench.at('resumed')}\n`);
-      spawnSync('chmod', ['+x', bench.at('systemctl')]);
       const ssh = spawn('ssh', ['m1', 'bash']);
       onTestFinished(() => void [ssh.stdin, ssh.stdout].map((each) => each.destroy()));
-      ssh.stdin.write(serveScript.replace(/(?<=_SECONDS=)\d+/g, '2') + request('echo backup > $WORK/paused-unit'));
+      ssh.stdin.write(serveScript.replace(/(?<=_SECONDS=)\d+/g, '2') + request('true'));
       return ssh;
     };
 
@@ -150,13 +148,12 @@ describe.skipIf(!canUnshare)('a remote shell', () => {
       ['the rest of an input', `${request('cat', 1000)}abc`],
       ['the receiver of an output', request('head -c 8000000 /dev/zero')],
       ['a command', request('sleep 600')],
-    ])('frees the lock and resumes the backup if it waits in vain for %s', async (_, text) => {
+    ])('frees the lock if it waits in vain for %s', async (_, text) => {
       const ssh = serve();
       ssh.stdin.write(text);
       await once(ssh, 'exit');
       const run = readdirSync(bench.path).find((name) => name.startsWith('run.'));
       expect(spawnSync('flock', ['-n', bench.at(`${run}/kontiki-deploy.lock`), 'true']).status).toBe(0);
-      expect(bench.read('resumed')).toBe('start --no-block backup\n');
     });
 
     it('lets a slow transfer go on, and a script that has asked for more time', async () => {

@@ -26,12 +26,16 @@ it('snapshot restore uses no revision twice, and its hint keeps a second restore
     return /^Hint: (.*)$/m.exec(stderr)?.[1];
   };
 
-  let flags: string[] = [];
+  const flagsForSeveral = async (): Promise<string[]> => {
+    const members = '--initial-cluster=default=http://localhost:2380,b=http://localhost:2381';
+    const words = ['snapshot', 'restore', file, `--data-dir=${server.directory}/other`, members];
+    return /--bump-revision \d+/.exec((await runInProcess(words, { columns: 120 })).stderr)![0].split(' ');
+  };
+
   for (const hasHint of [true, false]) {
     const seen = await put();
-    const hint = await restore(flags);
+    const hint = await restore(hasHint ? [] : await flagsForSeveral());
     expect(hint !== undefined).toBe(hasHint);
-    flags = /--bump-revision \d+/.exec(hint ?? '')?.[0].split(' ') ?? [];
     await withClient(async (client) => {
       let compactRevision = 0;
       client

@@ -12,6 +12,7 @@ import { Flags } from '../../src/command-line/flag.js';
 import { clusterCommand } from '../../src/commands/cluster/definition.js';
 import { openSource } from '../../src/commands/cluster/restore-source.js';
 import { readWanted } from '../../src/deploy/folder/wanted.js';
+import type { SourceOptions } from '../../src/deploy/run/restored-data.js';
 import { get } from '../../src/session/http.js';
 import { S3Mock } from '../backup/s3-mock.js';
 import { Workbench } from '../certificates/workbench.js';
@@ -161,7 +162,7 @@ it("cluster restore reads a bucket with the folder's variables, and not with the
     point: undefined,
     needsWriter: true,
   };
-  await using source = await openSource({ flags } as Invocation, options);
+  await using source = await openSource({ flags } as Invocation, options as SourceOptions);
   expect(source.title).toMatch(/^revision \d+ .* in s3:\/\/backups/);
   expect(source.writer).toMatchObject({ destination: 's3://backups', isForRecipient: false });
   expect(source.writer.peerUrls).toEqual([JSON.parse(bench.read('c/cluster.json')).members[0].peerUrl]);

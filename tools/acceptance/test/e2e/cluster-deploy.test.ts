@@ -175,9 +175,9 @@ describe.skipIf(!canCreateMachines())('cluster deploy', () => {
       expect(rig.processes()).toEqual(before);
       await rig.run('kontikictl cluster init --dir keys m1=10.0.0.1 --backup-machine m1');
       expect(await rig.run(`${RESTORE} --at latest --replace-data --identity-file keys/backup.key`, 1)).toMatch(
-        /Pausing the backup[\s\S]*--identity-file is for/,
+        /--identity-file is for/,
       );
-      expect(rig.processes().slice(0, 3)).toEqual(before.slice(0, 3));
+      expect(rig.processes()).toEqual(before);
       expect(await rig.run(DEPLOY)).toContain('Nothing to do');
     }
 
@@ -227,7 +227,7 @@ describe.skipIf(!canCreateMachines())('cluster deploy', () => {
     expect(flags).toMatch(/^--at \d/);
     expect(await rig.run(`${RESTORE} --give-up`)).toContain(original);
     const second = await rig.run(`${RESTORE} --replace-data ${flags}`);
-    expect(second).toContain(`All members serve ${point} `);
+    expect(second).toContain(`All members serve the data of ${point} `);
     expect(readdirSync(rig.at("ann's cluster")).filter((name) => name.startsWith('way-back-'))).toHaveLength(2);
 
     await rig.run(`mv ../down ../machines/10.0.0.3.pid; kontikictl cluster add m3=10.0.0.3 --dir ${DIR}`);

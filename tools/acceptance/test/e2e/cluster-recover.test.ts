@@ -105,12 +105,29 @@ describe.skipIf(!canCreateMachines())('a disaster', () => {
     expect(pid()).toBe(before);
   });
 
-  it('has a way back from a restore although one member had no data', async () => {
+  it('has a way back with a raised revision, although one member had no data and the others had crashed', async () => {
     await deploy('m1=10.0.0.1 m2=10.0.0.2 m3=10.0.0.3');
     await rig.run(`${BACKED_UP}\nssh 10.0.0.3 'systemctl stop kontikid; rm -r /var/lib/kontiki/m3.data'`);
-    await rig.run('kontikictl cluster restore --at latest --replace-data && kontikictl put greeting restored');
-    expect(await rig.run('sh cluster/way-back-*.sh', 1)).toContain('m3 on 10.0.0.3 has no data, and was left alone');
+    // The databases from before the last write stand for a crash before their commit.
+    const onBoth = (script: string) =>
+      `for i in 1 2; do ssh 10.0.0.$i "cd /var/lib/kontiki && ${script}" || exit; done`;
+    await rig.run(`ssh 10.0.0.9 systemctl stop kontiki-backup
+      ${onBoth('systemctl stop kontikid && cp -a m$i.data/member/snap /var/lib/snap')}
+      kontikictl cluster deploy --start m1,m2
+      ETCDCTL_ENDPOINTS=https://10.0.0.1:2379 kontikictl put greeting last || exit
+      ${onBoth('systemctl stop kontikid && rm -r m$i.data/member/snap && mv /var/lib/snap m$i.data/member')}`);
+    const restored = await rig.run('kontikictl cluster restore --at latest --replace-data');
+    const revision = async () => JSON.parse(await rig.run('kontikictl get greeting --write-out json')).header.revision;
+    const seen = await revision();
+    expect(restored).toContain(`continues at revision ${seen}.`);
+
+    const script = readdirSync(rig.at('cluster')).find((name) => name.startsWith('way-back-'));
+    expect(await rig.run(`sh cluster/${script} --dry-run`)).toContain('Plan:');
     expect(await rig.run(GREETING)).toBe('hello\n');
-    await rig.run('kontikictl cluster remove m3 && kontikictl cluster add m3=10.0.0.3 && kontikictl cluster deploy');
+    await rig.run(`sh cluster/${script}`);
+    expect(await rig.run(GREETING)).toBe('last\n');
+    expect(await revision()).toBeGreaterThan(seen);
+    expect(readdirSync(rig.at('cluster'))).not.toContain(script);
+    expect(await rig.run('kontikictl cluster deploy')).toContain('Nothing to do');
   });
 });

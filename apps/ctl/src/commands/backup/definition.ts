@@ -147,8 +147,8 @@ which the cluster was restored or replaced, are reported on standard error.`,
       description: `Restores the state at a revision or time into a data directory for a new Kontiki or etcd cluster. It also prints the
 flags that restore the same state for the other members.
 
-By default, the revision is increased by 1,000,000,000 and all history is marked as compacted, so that clients restart
-their watches and reload their caches. Use --bump-revision=0 to keep the original revisions and history.
+By default, the revision is raised above all that the backup has seen, and all history is marked as compacted, so that
+clients restart their watches and reload their caches. Use --bump-revision=0 to keep the original revisions and history.
 
 With --into-cluster, it restores keys into the running cluster instead. The first run is a dry run that prints the
 differences. Repeat it with the printed flags to write them. Keys that have changed since the dry run are skipped.`,

@@ -11,7 +11,7 @@ import { badArguments } from '../../process/exit.js';
 import { checkBumpFlags } from '../offline/bump-flags.js';
 import { newMemberFlags } from '../offline/definition.js';
 import { runOffline } from '../offline/run-offline.js';
-import { newMemberOptions } from '../offline/snapshot.js';
+import { namesSeveralMembers, newMemberOptions } from '../offline/snapshot.js';
 import { withReasons } from './exit-with.js';
 
 const DIRECTORY_FLAGS = [...newMemberFlags.map(({ name }) => name), 'bump-revision', 'mark-compacted', 'users-from'];
@@ -41,7 +41,7 @@ async function restoreDirectory(invocation: Invocation): Promise<void> {
     throw badArguments(`--users-from must be before or after, not ${usersFrom}`);
   }
   const member = await newMemberOptions(invocation);
-  const isOneOfSeveral = member.initialCluster?.includes(',') === true;
+  const isOneOfSeveral = namesSeveralMembers(member);
   const onPlan = (position: Position): void => {
     if (!isOneOfSeveral || !isRelativePoint(flags.text('at'))) return;
     const reason = 'all members of a cluster must be restored at the same point';
@@ -51,7 +51,7 @@ async function restoreDirectory(invocation: Invocation): Promise<void> {
   const { revision, full, snapshot, changes, notes } = point;
   const bumpRevision = flags.isSet('bump-revision')
     ? flags.number('bump-revision')
-    : defaultBump(point, isOneOfSeveral);
+    : defaultBump(point, isOneOfSeveral, Date.now());
   const { dataDirectory, clusterId } = await runOffline(invocation, 'restore', (options) =>
     restoreSnapshot({
       ...options,

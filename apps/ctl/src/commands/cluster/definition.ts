@@ -108,7 +108,11 @@ data. If it is interrupted, run it again.
 const WITHOUT: Flag = { name: 'without', type: 'strings', usage: 'members whose machines are gone, and stay off' };
 const RECOVER_FLAGS: readonly Flag[] = [
   WITHOUT,
-  { name: 'allow-lost-writes', type: 'bool', usage: 'recover although the backup has later writes than the survivor' },
+  {
+    name: 'allow-lost-writes',
+    type: 'bool',
+    usage: 'recover although the backup has later writes than the survivor, or cannot be read',
+  },
   { name: 'give-up', type: 'bool', usage: 'abandon an unfinished recovery' },
 ];
 const RESTORE_FLAGS: readonly Flag[] = [
@@ -119,6 +123,11 @@ const RESTORE_FLAGS: readonly Flag[] = [
     usage: 'directory on this machine, or s3://bucket/prefix (default: the backup of deploy.yml)',
   },
   { name: 'snapshot', type: 'string', usage: 'restore this snapshot file instead of a backup' },
+  {
+    name: 'way-back',
+    type: 'string',
+    usage: 'restore the data that an earlier restore has replaced, as its script does',
+  },
   { name: 'skip-hash-check', type: 'bool', usage: "accept a snapshot without a checksum, such as a member's database" },
   { ...IDENTITY_FILE, usage: 'age secret key file (default: backup.key in the folder)' },
   { name: 'replace-data', type: 'bool', usage: 'restore although members have data' },

@@ -1,5 +1,5 @@
 /*
- * Opens the state that `cluster restore` restores: a point of a backup, or a snapshot.
+ * Opens the state that `cluster restore` restores: a point of a backup, a snapshot, or the data from before a restore.
  */
 import { SnapshotReader, snapshotStatus } from '@kontiki/datadir/offline';
 import { shellWord } from '@kontiki/diagnosis/shell';
@@ -16,7 +16,9 @@ import { BACKUP_KEY_FILE, DEPLOY_FILE } from '../../cluster-folder/names.js';
 import type { Invocation } from '../../command-line/command.js';
 import type { Flags } from '../../command-line/flag.js';
 import { isBucket } from '../../deploy/folder/deploy-settings.js';
+import { parseOldDataName } from '../../deploy/plan/way-back.js';
 import { remoteBackup } from '../../deploy/remote/remote-backup.js';
+import { fetchWayBack } from '../../deploy/run/old-data.js';
 import type { RestoreSource, SourceOptions } from '../../deploy/run/restored-data.js';
 
 const SNAPSHOT_NOTE =
@@ -25,7 +27,7 @@ const SNAPSHOT_NOTE =
 
 /** The flags that choose the state, as words for a shell. */
 export function requestOf(flags: Flags): string {
-  return ['snapshot', 'from', 'at', 'chain', 'users-from', 'without']
+  return ['snapshot', 'way-back', 'from', 'at', 'chain', 'users-from', 'without']
     .filter((name) => flags.isSet(name))
     .map(
       (name) =>
@@ -40,6 +42,7 @@ export async function openSource(invocation: Invocation, options: SourceOptions)
   const { folder } = options;
   if (folder.has(BACKUP_KEY_FILE)) flags.setDefault('identity-file', folder.at(BACKUP_KEY_FILE));
   flags.setDefault('temp-dir', options.work);
+  if (flags.isSet('way-back')) return openWayBack(flags, options);
   return flags.isSet('snapshot') ? openSnapshot(invocation, options) : openBackupPoint(flags, options);
 }
 
@@ -49,28 +52,42 @@ async function openSnapshot(invocation: Invocation, { point }: SourceOptions): P
   const dispose = async (): Promise<void> => fetched?.[Symbol.asyncDispose]();
   try {
     const opened = fetched === undefined ? {} : { opened: fetched.file };
-    const { revision, hash, totalKeys } = await snapshotStatus(file, opened);
-    if (point !== undefined && point !== `${revision}/${hash}`) {
-      throw new Error(
-        `${file} has changed since this restore began: put it back, or give the restore up with --give-up`,
-      );
-    }
-    const title = `revision ${revision} in ${file}, with ${totalKeys} keys`;
     const input = { file, ...opened, skipHashCheck: invocation.flags.isOn('skip-hash-check') };
-    return {
-      point: `${revision}/${hash}`,
-      title,
-      revision,
-      bumpRevision: 0,
-      notes: [SNAPSHOT_NOTE],
-      writer: { peerUrls: [], time: '', isForRecipient: false },
-      input,
-      [Symbol.asyncDispose]: dispose,
-    };
+    return { ...(await describeSnapshot(input, file, point)), [Symbol.asyncDispose]: dispose };
   } catch (error) {
     await dispose();
     throw error;
   }
+}
+
+async function openWayBack(flags: Flags, options: SourceOptions): Promise<RestoreSource> {
+  const { file, place, notes } = await fetchWayBack(parseOldDataName(flags.text('way-back'))!, options);
+  const source = await describeSnapshot({ file, skipHashCheck: true }, place, options.point);
+  // The file is removed with the private directory.
+  return { ...source, notes: [...notes, ...source.notes], [Symbol.asyncDispose]: async () => {} };
+}
+
+/** @param point  what an earlier run has found there */
+async function describeSnapshot(
+  input: RestoreSource['input'],
+  place: string,
+  point: string | undefined,
+): Promise<Omit<RestoreSource, typeof Symbol.asyncDispose>> {
+  const { revision, hash, totalKeys } = await snapshotStatus(input.file, input.opened && { opened: input.opened });
+  if (point !== undefined && point !== `${revision}/${hash}`) {
+    throw new Error(
+      `${place} has changed since this restore began: put it back, or give the restore up with --give-up`,
+    );
+  }
+  return {
+    point: `${revision}/${hash}`,
+    title: `revision ${revision} in ${place}, with ${totalKeys} keys`,
+    revision,
+    bumpRevision: 0,
+    notes: [SNAPSHOT_NOTE],
+    writer: { peerUrls: [], time: '', isForRecipient: false },
+    input,
+  };
 }
 
 async function openBackupPoint(flags: Flags, options: SourceOptions): Promise<RestoreSource> {

@@ -9,8 +9,9 @@ import type { Flags } from '../../command-line/flag.js';
 import { checkFinished, readProgress, removeProgress, unfinishedError } from '../../deploy/folder/progress-files.js';
 import type { RestoreRecord } from '../../deploy/plan/progress.js';
 import { samePointFlags } from '../../deploy/plan/restore-refusals.js';
-import { DISCARDS } from '../../deploy/plan/way-back.js';
+import { DISCARDS, parseOldDataName, wayBackFileOf } from '../../deploy/plan/way-back.js';
 import { runRestore } from '../../deploy/run/restore.js';
+import { removeFile } from '../../files/durable-files.js';
 import { badArguments } from '../../process/exit.js';
 import { openSource, requestOf } from './restore-source.js';
 import {
@@ -56,7 +57,13 @@ export const restore: Run = async (invocation) => {
     openSource: (options) => openSource(invocation, options),
   });
   if (site.isDryRun) return say([`${DRY_RUN_NOTE} To restore, run \`${commandLine(exactly(record.point))}\`.`]);
-  say([...wayBackLines(record), `All members serve ${record.title}. Keep a copy of ${folder.path} in a safe place.`]);
+  const taken = parseOldDataName(flags.text('way-back'));
+  if (taken !== undefined) await removeFile(folder.at(wayBackFileOf(taken.id)));
+  say([
+    ...wayBackLines(record),
+    `All members serve the data of ${record.title}.`,
+    `The cluster continues at revision ${record.revision}. Keep a copy of ${folder.path} in a safe place.`,
+  ]);
   checkBackupRuns('restore', problems);
 };
 
@@ -75,9 +82,13 @@ function checkFlags(flags: Flags): void {
   if (flags.isOn('give-up')) {
     refuseFlags(
       flags,
-      ['at', 'from', 'snapshot', 'without', 'replace-data', 'package', 'dry-run'],
+      ['at', 'from', 'snapshot', 'way-back', 'without', 'replace-data', 'package', 'dry-run'],
       '--give-up restores nothing',
     );
+  } else if (flags.isSet('way-back')) {
+    refuseFlags(flags, ['at', 'from', 'snapshot', 'chain', 'users-from'], 'the old data has only one state');
+    if (parseOldDataName(flags.text('way-back')) === undefined)
+      throw badArguments('--way-back needs the value that a script way-back-….sh in the folder has: run that script');
   } else if (flags.isSet('snapshot')) {
     refuseFlags(flags, ['at', 'from', 'chain', 'users-from'], 'a snapshot has only one state');
   } else if (!flags.isSet('at')) {

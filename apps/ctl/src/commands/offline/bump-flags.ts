@@ -1,4 +1,3 @@
-import { BUMP_STEP } from '../../backup/read/bump-step.js';
 import type { Flag, Flags } from '../../command-line/flag.js';
 import { badArguments } from '../../process/exit.js';
 
@@ -7,9 +6,8 @@ export const bumpFlags: readonly Flag[] = [
   {
     name: 'bump-revision',
     type: 'uint',
-    initial: BUMP_STEP,
     usage:
-      'increase the restored revision by this amount, so that no revision is reused; 0 keeps revisions and history',
+      'increase the restored revision by this amount; 0 keeps revisions and history (default: by the clock for one member, 1000000000 for several)',
   },
   {
     name: 'mark-compacted',
@@ -21,7 +19,7 @@ export const bumpFlags: readonly Flag[] = [
 
 /** @throws Exit if the two flags contradict each other */
 export function checkBumpFlags(flags: Flags): void {
-  const isBumped = flags.number('bump-revision') > 0;
+  const isBumped = !flags.isSet('bump-revision') || flags.number('bump-revision') > 0;
   if (!flags.isSet('mark-compacted') || flags.isOn('mark-compacted') === isBumped) return;
   throw badArguments(
     isBumped

@@ -72,8 +72,9 @@ export const snapshotFileCommands: readonly Command[] = [
     summary: 'Restores a snapshot into a data directory for a new cluster',
     description: `Restores a snapshot into a data directory for a new Kontiki or etcd cluster.
 
-Unlike etcdutl, it raises the revision by 1,000,000,000 and marks all history as compacted, so that watchers read their
-keys again. Restore all members with the same tool and --bump-revision.`,
+Unlike etcdutl, it raises the revision and marks all history as compacted, so that watchers read their keys again. The
+only member of a cluster takes the new revision from the clock. Each of several members adds 1,000,000,000, so restore
+all with the same tool and --bump-revision.`,
     isAddition: true,
     flags: [
       ...newMemberFlags,

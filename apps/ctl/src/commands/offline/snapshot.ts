@@ -1,15 +1,12 @@
 import { type RestoreOptions, restoreSnapshot, snapshotStatus } from '@kontiki/datadir/offline';
 import { fetchSnapshot } from '../../backup/locations/snapshot-object.js';
 import { BUMP_STEP } from '../../backup/read/bump-step.js';
+import { recoveryBump } from '../../backup/read/revision-bump.js';
 import type { Invocation, Run } from '../../command-line/command.js';
 import { badArguments, Exit, ExitCode } from '../../process/exit.js';
 import { showHint } from '../../session/explain.js';
 import { checkBumpFlags } from './bump-flags.js';
 import { type OfflineOptions, offlinePrinter, runOffline } from './run-offline.js';
-
-const REVISION_HINT =
-  'the revision was raised, so restore all members with this tool and the same --bump-revision. ' +
-  `If this history has been recovered before, pass a larger one, such as --bump-revision ${2 * BUMP_STEP}.`;
 
 export const status: Run = async (invocation) => {
   const [file, ...more] = invocation.args;
@@ -25,7 +22,7 @@ export const restore: Run = async (invocation) => {
   const { args, flags, host } = invocation;
   const [file, ...more] = args;
   if (file === undefined || more.length > 0) throw badArguments('snapshot restore requires exactly one argument');
-  const bumpRevision = flags.number('bump-revision');
+  const amount = flags.isSet('bump-revision') ? { bumpRevision: flags.number('bump-revision') } : {};
   checkBumpFlags(flags);
   const member = await newMemberOptions(invocation);
   await using fetched = await fetchSnapshot(invocation, file);
@@ -35,13 +32,27 @@ export const restore: Run = async (invocation) => {
       ...member,
       file,
       ...(fetched === undefined ? {} : { opened: fetched.file }),
-      bumpRevision,
+      ...amount,
       skipHashCheck: flags.isOn('skip-hash-check'),
     });
   // etcdutl opens this file at once.
   await runOffline(invocation, 'restore', restored, (reason) => reason.replace(/^stat (?=.*no such file)/, 'open '));
-  if (!flags.isSet('bump-revision')) showHint(host, REVISION_HINT);
+  if (!flags.isSet('bump-revision')) showHint(host, revisionHint(member));
 };
+
+function revisionHint(member: Pick<RestoreOptions, 'initialCluster'>): string {
+  if (!namesSeveralMembers(member))
+    return 'the revision was raised, so that watchers read their keys again. To keep the history, pass --bump-revision 0.';
+  return (
+    'the revision was raised, so restore all members with this tool and the same --bump-revision. If this history has ' +
+    `been recovered before, give each a larger one: --bump-revision ${recoveryBump(0, BUMP_STEP, Date.now())}.`
+  );
+}
+
+/** A member with several peer URLs has an entry for each. */
+export function namesSeveralMembers({ initialCluster = '' }: Pick<RestoreOptions, 'initialCluster'>): boolean {
+  return new Set(initialCluster.split(',').map((entry) => entry.split('=')[0])).size > 1;
+}
 
 /** The values of `newMemberFlags`. */
 export async function newMemberOptions(invocation: Invocation): Promise<Omit<RestoreOptions, 'file'>> {

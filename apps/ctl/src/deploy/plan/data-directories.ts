@@ -9,7 +9,7 @@ import { type DataDirectory, MEMBER_HOME, type Service } from './model.js';
 export const STAGED = '.restoring-';
 export const BEFORE_RESTORE = '.before-restore-';
 export const REMOVED = '.removed-';
-export const DISCARDED = '.discarded-';
+const DISCARDED = '.discarded-';
 /** This one is followed by the term and the index at which the log ends. */
 export const BEFORE_RECOVERY = '.before-recovery-';
 
@@ -25,7 +25,7 @@ export function dataPathsOf({ dataDirectory, walDirectory }: Service): readonly 
   return isInside(walDirectory!, dataDirectory!) ? [dataDirectory!] : [dataDirectory!, walDirectory!];
 }
 
-/** Whether it is a copy that no member uses. The way back of a restore by 0.6.0 leaves the last form. */
+/** Whether it is a copy that no member uses. The ways back of 0.7.0 and 0.6.0 leave the last two forms. */
 export function isSetAside(path: string): boolean {
   return [STAGED, BEFORE_RESTORE, BEFORE_RECOVERY, REMOVED, DISCARDED, '.~'].some((suffix) =>
     posix.basename(path).includes(suffix),

@@ -52,6 +52,14 @@ export function absentMembers(situation: Situation): Situation['wanted']['member
   });
 }
 
+/** Leaving out every member is no remedy. */
+export function unreachedCluster({ members, wanted }: Situation): readonly string[] {
+  if (members.length > 0) return [];
+  return [
+    `No member's machine was reached. Check ssh and --ssh-user. If the machines are lost, install new ones at their addresses, and run \`${wanted.command('cluster restore --at latest')}\` with --package`,
+  ];
+}
+
 /** The addresses at which a member of the old cluster may still run. {@link Found.openUrls} is about these. */
 export function urlsToProbe(situation: Situation): readonly string[] {
   return [...absentMembers(situation).map(({ peerUrl }) => peerUrl), ...strangersOf(situation).map(({ url }) => url)];

@@ -164,13 +164,20 @@ export interface DataDirectory {
 
 /** The end of a member's log. A member that runs tells only its committed index, and may tell nothing. */
 export interface MemberLog {
+  /** These two are hexadecimal. */
+  readonly id?: string;
+  readonly clusterId?: string;
   readonly index?: number | undefined;
   readonly term?: number;
   readonly appliedIndex?: number;
+  /** Of the log and the database. */
+  readonly bytes?: number;
   /** Hexadecimal ids. */
   readonly voters?: readonly string[];
   /** Why the member cannot continue with its data. */
   readonly problem?: string | undefined;
+  /** Whether a peer has told it of its removal, so that only a force starts it. */
+  readonly isMarkedRemoved?: boolean;
   /** Whether the machine's programs are of a release without `cluster recover`. */
   readonly isOld?: boolean;
 }
@@ -185,6 +192,10 @@ export interface Writer {
   /** Whether it is encrypted for a recipient of the folder. */
   readonly isForRecipient: boolean;
 }
+
+/** The highest revision in a backup, and the last one of the history that it has recorded last; or why they are unknown. */
+export type BackupRevisions =
+  { readonly highest: number; readonly latest: number } | { readonly highest?: number; readonly problem: string };
 
 export interface Found {
   /** By the name of the service. Those on unreachable machines are missing. */
@@ -201,8 +212,8 @@ export interface Found {
   /** Of the members that the command cannot stop, the addresses that accept connections. */
   readonly openUrls?: ReadonlySet<string>;
   readonly writer?: Writer | undefined;
-  /** The highest revision in the backup, and the last one of the history that it has recorded last. */
-  readonly backupRevisions?: { readonly highest: number; readonly latest: number } | undefined;
+  /** Absent if the cluster has no backup. */
+  readonly backupRevisions?: BackupRevisions | undefined;
 }
 
 export interface DeployOptions {
@@ -215,6 +226,11 @@ export interface DeployOptions {
   readonly overwrites?: boolean;
   /** For the commands that a refusal prints. */
   readonly sshUser?: string;
+}
+
+/** Sorts the most recent log first: by term, and then by index. */
+export function byRecency(a: MemberLog, b: MemberLog): number {
+  return (b.term ?? 0) - (a.term ?? 0) || (b.index ?? 0) - (a.index ?? 0);
 }
 
 export function hashOf(content: string | Uint8Array): string {

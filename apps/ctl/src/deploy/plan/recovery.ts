@@ -2,7 +2,7 @@
  * Decides what `cluster recover` does. All members are stopped before the survivor is chosen, and the data of the others
  * is renamed only when it serves. `force-new-cluster` exists only on its machine, and only until then.
  */
-import { bumpAbove } from '../../backup/read/bump-step.js';
+import { recoveryBump } from '../../backup/read/revision-bump.js';
 import { planBackupOfNewHistory } from './backup.js';
 import { BEFORE_RECOVERY, REMOVED } from './data-directories.js';
 import { changedFiles } from './files.js';
@@ -35,6 +35,8 @@ export interface RecoveryPlan extends Plan {
 interface Run extends Pick<RecoveryRecord, 'id' | 'command'> {
   /** The highest revision that the folder has recorded. */
   readonly usedRevision: number;
+  /** Since 1970. */
+  readonly nowMs: number;
 }
 
 interface Recovery {
@@ -109,7 +111,7 @@ function createRecord(situation: Situation, { without }: RecoveryOptions, run: R
   // The log may add revisions to this one, which only takes the result further beyond those that were used.
   const revision = found.revisions!.get(service.name) ?? 0;
   const used = Math.max(run.usedRevision, found.backupRevisions?.highest ?? 0, ...found.revisions!.values());
-  const bumpRevision = bumpAbove(revision, used);
+  const bumpRevision = recoveryBump(revision, used, run.nowMs);
   return {
     ...{ id: run.id, command: run.command, stage: 'forcing', survivor: service.name, without, bumpRevision },
     clusterId: facts.data!.clusterId?.toString(16) ?? '',

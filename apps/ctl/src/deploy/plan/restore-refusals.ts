@@ -4,7 +4,7 @@
 import { DEPLOY_FILE } from '../../cluster-folder/names.js';
 import { hostOf } from '../../formats/member-address.js';
 import { lackOfSpace, obstacleToRenaming } from './data-directories.js';
-import { absentMembers, strangerRefusals, unknownNames } from './leaving-members.js';
+import { absentMembers, strangerRefusals, unknownNames, unreachedCluster } from './leaving-members.js';
 import type { RestoreRecord } from './progress.js';
 import { backupRefusals, forcedFolder, isOtherBackup, refusalToReplace, untriedSettings } from './refusals.js';
 import type { Situation, Target } from './situation.js';
@@ -32,6 +32,7 @@ export function machineRefusals(
   record?: RestoreRecord,
 ): readonly string[] {
   const { wanted, members, found } = situation;
+  if (members.length === 0) return unreachedCluster(situation);
   const kept = members.filter(({ service }) => !dropped.includes(service.name));
   const isSending = (record?.stage ?? 'sending') === 'sending';
   // Once the members are being stopped, an earlier run may have dealt with those that are dropped.
@@ -89,7 +90,7 @@ function secondClusterRefusals(situation: Situation, without: readonly string[])
 
 /** The flags with which a new restore gets the same state. A time ago, or `latest`, would choose a later one. */
 export function samePointFlags({ request, point }: RestoreRecord): readonly string[] {
-  return request.startsWith('--snapshot') ? [] : [`--at ${point}`];
+  return /^--(?:snapshot|way-back) /.test(request) ? [] : [`--at ${point}`];
 }
 
 function remedyWithout(name: string, record?: RestoreRecord): string {
@@ -122,7 +123,7 @@ function dataRefusal({ service, facts }: Target, { found }: Situation, record?: 
 }
 
 /** Whether the operator only gets to see the plan, because the members have data. */
-export function isUnconfirmed({ members }: Situation, { replacesData, isPointMoving }: RestoreOptions): boolean {
+function isUnconfirmed({ members }: Situation, { replacesData, isPointMoving }: RestoreOptions): boolean {
   return replacesData ? isPointMoving : members.some(({ facts }) => facts.data !== undefined);
 }
 

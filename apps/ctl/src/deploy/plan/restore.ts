@@ -11,7 +11,7 @@ import { isReadReplica } from './member-config.js';
 import { configOf, type Found, type Wanted } from './model.js';
 import { configureSteps, requiresRestart, updateSteps } from './package-and-files.js';
 import type { RestoreRecord } from './progress.js';
-import { refusalToReplace } from './refusals.js';
+import { isOtherBackup, refusalToReplace } from './refusals.js';
 import { confirmations, machineRefusals, type RestoreOptions } from './restore-refusals.js';
 import { asStopped, type Situation, type Target } from './situation.js';
 import { type Outcome, type Phase, type Plan, planPhases, type Step } from './steps.js';
@@ -34,11 +34,7 @@ const isBeforeStart = (restore: Restore): boolean => !isStarting(restore);
 const PHASES: readonly Phase<Restore>[] = [
   { name: 'Check the machines', plan: check },
   { name: 'Send the restored data', isDue: isSending, plan: send },
-  {
-    name: 'Stop the members',
-    isDue: isBeforeStart,
-    plan: (each) => ({ steps: stopSteps([...each.kept, ...each.leaving]) }),
-  },
+  { name: 'Stop the members', isDue: isBeforeStart, plan: stop },
   { name: 'Exchange the data', isDue: isBeforeStart, plan: exchange },
   { name: 'Start the members', isDue: isStarting, plan: resumeStart },
   { name: 'Start the members', isDue: isBeforeStart, plan: start },
@@ -100,6 +96,14 @@ function send(restore: Restore): Outcome {
   ];
   if (wayBack !== undefined) steps.push({ kind: 'way-back', file: wayBack.file, script: wayBack.script });
   return { steps: [...steps, stageStep(restore, 'exchanging')] };
+}
+
+/** The backup records for as long as the old cluster accepts writes, and must not record one that is half restored. */
+function stop({ situation, kept, leaving }: Restore): Outcome {
+  const backups = situation.targets.filter(
+    (target) => target.service.role === 'backup' && !isOtherBackup(target, situation),
+  );
+  return { steps: stopSteps([...kept, ...leaving, ...backups]) };
 }
 
 function exchange(restore: Restore): Outcome {

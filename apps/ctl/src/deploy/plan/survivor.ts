@@ -2,9 +2,9 @@
  * Chooses the member that `cluster recover` continues with, or says why the cluster must not be forced.
  */
 import { lackOfSpace, obstacleToRenaming } from './data-directories.js';
-import { absentMembers, strangerRefusals, unknownNames } from './leaving-members.js';
+import { absentMembers, strangerRefusals, unknownNames, unreachedCluster } from './leaving-members.js';
 import { isReadReplica } from './member-config.js';
-import { configOf, type MemberLog } from './model.js';
+import { byRecency, configOf, type MemberLog } from './model.js';
 import { backupRefusals, forcedFolder, outdated, refusalOfService, untriedSettings } from './refusals.js';
 import type { Situation, Target } from './situation.js';
 
@@ -30,12 +30,18 @@ export function candidatesOf(situation: Situation): readonly Target[] {
     .filter(({ target, problem }) => target.facts.data !== undefined && problem === undefined);
   const hasTerms = logged.every(({ term }) => term !== undefined);
   return logged
-    .sort((a, b) => (hasTerms ? b.term! - a.term! : 0) || (b.index ?? 0) - (a.index ?? 0))
+    .sort((a, b) => (hasTerms ? byRecency(a, b) : (b.index ?? 0) - (a.index ?? 0)))
     .map(({ target }) => target);
 }
 
 export function areLogsKnown(situation: Situation): boolean {
   return candidatesOf(situation).every((target) => !target.isRunning && logOf(situation, target).term !== undefined);
+}
+
+/** The words of `--without`, except for members that answer and have usable data. */
+function lostOf(situation: Situation, without: readonly string[]): readonly string[] {
+  const living = namesOf(candidatesOf(situation));
+  return without.filter((word) => !living.includes(word));
 }
 
 /** Whatever shows that members still have a quorum, or could go on as a second cluster. */
@@ -57,18 +63,19 @@ export function quorumRefusals(situation: Situation, without: readonly string[])
       `${name} accepts connections at ${peerUrl}, so it is not lost, and could serve a second cluster. Make its machine reachable with ssh, or switch it off`,
   );
   if (running.length === 0 && unnamed.length > 0) {
-    const command = wanted.command(`cluster recover --without ${[...without, ...unnamed].join()}`);
+    const command = wanted.command(`cluster recover --without ${[...lostOf(situation, without), ...unnamed].join()}`);
     refusals.push(
       `This command cannot stop ${unnamed.join(', ')}. Members that are only cut off may keep their quorum, and clients would then write to two clusters. If their machines are off and stay off, repeat it as \`${command}\``,
     );
   }
-  return [...refusals, ...strangerRefusals(situation, without)];
+  return [...refusals, ...strangerRefusals(situation, lostOf(situation, without))];
 }
 
 /** The reasons for which a recovery does not begin. Each sentence names its remedy. */
 export function recoveryRefusals(situation: Situation, options: RecoveryOptions): readonly string[] {
   const checks = [
     () => unknownNames(situation, options.without),
+    () => unreachedCluster(situation),
     () => quorumRefusals(situation, options.without),
     () => [...machineRefusals(situation, options), ...backupRefusals(situation)],
     () => [choiceRefusal(situation, options) ?? []].flat(),
@@ -104,9 +111,9 @@ function choiceRefusal(situation: Situation, { without, allowsLostWrites }: Reco
   const { wanted, found } = situation;
   const candidates = candidatesOf(situation);
   const [survivor] = candidates;
-  const restore = wanted.command(
-    `cluster restore --at latest${without.length > 0 ? ` --without ${without.join()}` : ''}`,
-  );
+  const lost = lostOf(situation, without);
+  const flag = lost.length > 0 ? ` --without ${lost.join()}` : '';
+  const restore = wanted.command(`cluster restore --at latest${flag}`);
   if (survivor === undefined) return `No member has usable data. To restore the backup, run \`${restore}\``;
   const { service, title } = survivor;
   if (new Set(candidates.flatMap(({ facts }) => facts.data!.clusterId ?? [])).size > 1) {
@@ -118,10 +125,10 @@ function choiceRefusal(situation: Situation, { without, allowsLostWrites }: Reco
     !wanted.services.some((each) => each.name === name && isReadReplica(configOf(each)));
   const size = log.voters?.length ?? wanted.members.filter(({ name }) => isVoter(name)).length;
   const voters = candidates.filter((target) => {
-    const { index } = logOf(situation, target);
+    const { index, isMarkedRemoved } = logOf(situation, target);
     const votes = log.voters?.includes(target.facts.data!.nodeId?.toString(16) ?? '') ?? isVoter(target.service.name);
     // One that keeps crashing is judged when it has been stopped.
-    return votes && (index !== undefined || target.facts.state !== 'crashed');
+    return votes && !isMarkedRemoved && (index !== undefined || target.facts.state !== 'crashed');
   });
   if (voters.length > size / 2) {
     const start = wanted.command(`cluster deploy --start ${namesOf(voters).join()}`);
@@ -132,18 +139,30 @@ function choiceRefusal(situation: Situation, { without, allowsLostWrites }: Reco
   }
   const untried = untriedSettings(survivor, situation);
   if (untried !== undefined) return `${title} ${untried}`;
+  const isChosen = areLogsKnown(situation);
+  if ((isChosen ? [survivor] : candidates).every((each) => without.includes(each.service.name))) {
+    return `${title} answers, and has the data to continue with. --without names only lost members, so run \`${wanted.command(`cluster recover${flag}`)}\``;
+  }
+  const backup = allowsLostWrites ? undefined : found.backupRevisions;
+  if (backup !== undefined && 'problem' in backup) {
+    return `The backup cannot be read, so it may have writes that ${service.name} lacks: ${backup.problem}. Repair that, or add --allow-lost-writes to recover without this check`;
+  }
   // The rest is known when all have been stopped.
-  if (!areLogsKnown(situation)) return undefined;
-  if (without.includes(service.name)) return `${title} answers, and has the most recent log. Take it out of --without`;
+  if (!isChosen) return undefined;
   const directories = found.directories!.get(service.name)!;
   const space = lackOfSpace(
     directories,
     directories.map(({ usedBytes }) => usedBytes),
   );
   if (space !== undefined) return `${title} keeps a copy of its data, and ${space}`;
-  // Each entry that it has not applied adds at most one revision.
-  const reach = (found.revisions?.get(service.name) ?? Infinity) + log.index! - log.appliedIndex!;
-  const { latest = 0 } = found.backupRevisions ?? {};
-  if (latest <= reach || allowsLostWrites) return undefined;
-  return `${title} has the writes up to revision ${reach} at most, and the backup has those up to ${latest}. To keep them, run \`${restore}\`. To lose them, add --allow-lost-writes`;
+  // Entries that it has not applied prove nothing: those of a deposed leader are not the writes that the others committed.
+  const revision = found.revisions?.get(service.name);
+  if (backup === undefined || backup.latest <= (revision ?? 0)) return undefined;
+  const known =
+    revision === undefined ? 'cannot tell its revision' : `is known to have the writes up to revision ${revision}`;
+  const replay =
+    log.index! > log.appliedIndex!
+      ? '. If it has crashed, its log may have later ones: run `systemctl start --no-block kontikid` there, and repeat this command when it runs'
+      : '';
+  return `${title} ${known}, and the backup has those up to ${backup.latest}. To keep them, run \`${restore}\`. To lose them, add --allow-lost-writes${replay}`;
 }

@@ -7,7 +7,14 @@ import { readdir, stat } from 'node:fs/promises';
 import { join, sep } from 'node:path';
 import type { BackupCommand } from '../folder/deploy-settings.js';
 import { BEFORE_RECOVERY, dataPathsOf, STAGED } from '../plan/data-directories.js';
-import { type DataDirectory, type Found, type MemberLog, type Service, UNITS, type UnitState } from '../plan/model.js';
+import {
+  type BackupRevisions,
+  type DataDirectory,
+  type MemberLog,
+  type Service,
+  UNITS,
+  type UnitState,
+} from '../plan/model.js';
 import { CHUNK_BYTES, type RemoteShell } from './remote-shell.js';
 import { type Call, scriptOf } from './script.js';
 import functions from './scripts/data.sh?raw';
@@ -34,16 +41,23 @@ export async function storedRevision(shell: RemoteShell, service: Service): Prom
 
 /** What `kontikictl verify` prints. Releases without `cluster recover` lack the term and the members. */
 interface Verification {
+  readonly id: string;
+  readonly clusterId: string;
+  readonly size: number;
   readonly appliedIndex: number;
   readonly lastIndex?: number;
   readonly lastTerm?: number;
   readonly voters: readonly string[];
   readonly isMember?: boolean;
-  readonly findings: readonly { readonly severity: string; readonly problem: string }[];
+  readonly findings: readonly { readonly path: string; readonly severity: string; readonly problem: string }[];
 }
 
 /** Checks all files of a member, unless it runs. @throws Error if that fails, which says nothing about the data */
-export async function readLog(shell: RemoteShell, service: Service, { state }: UnitState): Promise<MemberLog> {
+export async function readLog(
+  shell: RemoteShell,
+  service: Service,
+  { state }: Pick<UnitState, 'state'>,
+): Promise<MemberLog> {
   const isOld = (await run(shell, ['can_recover'])) === '';
   if (state === 'active' || state === 'starting') return { isOld };
   const text = await run(shell, ['verify_member', service.dataDirectory!, service.walDirectory!]).catch(
@@ -55,24 +69,51 @@ export async function readLog(shell: RemoteShell, service: Service, { state }: U
     },
   );
   if (text === undefined) return { isOld };
-  const { lastIndex, lastTerm, appliedIndex, voters, isMember, findings } = JSON.parse(text) as Verification;
+  const { id, clusterId, size, lastIndex, lastTerm, appliedIndex, voters, isMember, ...result } = JSON.parse(
+    text,
+  ) as Verification;
+  // A force overrides this mark, which the force of another member may have caused.
+  const findings = result.findings.filter(({ path }) => !path.endsWith('/removed.txt'));
+  const isMarkedRemoved = findings.length < result.findings.length;
   const problem =
     (findings.find(({ severity }) => severity === 'damaged') ?? (lastIndex === undefined ? findings[0] : undefined))
       ?.problem ??
     (isMember === false ? 'it has been removed, or has not yet received the data of its cluster' : undefined);
-  return { isOld, problem, index: lastIndex, ...(lastTerm !== undefined && { term: lastTerm, appliedIndex, voters }) };
+  return {
+    isOld,
+    problem,
+    isMarkedRemoved,
+    index: lastIndex,
+    ...(lastTerm !== undefined && { id, clusterId, bytes: size, term: lastTerm, appliedIndex, voters }),
+  };
 }
 
-/** Lists the backup on its machine. @returns undefined if it has no restore point, or cannot be read */
+/** What `kontikictl backup list` prints. */
+interface BackupListing {
+  readonly restorable: readonly { readonly chain: number; readonly lastRevision: number }[];
+  readonly keysOnly?: BackupListing['restorable'];
+  readonly isEndUnknown?: boolean;
+}
+
+/** Lists the backup on its machine. A deployed backup has a restore point, so one without any is not in its place. */
 export async function backupRevisions(
   shell: RemoteShell,
   { variables, readFlags }: BackupCommand,
-): Promise<Found['backupRevisions']> {
+): Promise<BackupRevisions> {
   const exports = Object.entries(variables).map(([name, value]) => `${name}=${value}`);
-  const text = await run(shell, ['export', ...exports], ['list_backup', ...readFlags]).catch(() => '{}');
-  const { restorable = [] } = JSON.parse(text) as { restorable?: { lastRevision: number; chain: number }[] };
-  const last = restorable.toSorted((a, b) => a.chain - b.chain || a.lastRevision - b.lastRevision).at(-1);
-  return last && { latest: last.lastRevision, highest: Math.max(...restorable.map((each) => each.lastRevision)) };
+  try {
+    const text = await run(shell, ['export', ...exports], ['list_backup', ...readFlags]);
+    const { restorable, keysOnly = [], isEndUnknown } = JSON.parse(text) as BackupListing;
+    const ranges = [...restorable, ...keysOnly];
+    const last = ranges.toSorted((a, b) => a.chain - b.chain || a.lastRevision - b.lastRevision).at(-1);
+    if (last === undefined) return { problem: 'it has no restore point' };
+    const highest = Math.max(...ranges.map((each) => each.lastRevision));
+    return isEndUnknown
+      ? { problem: 'the file with its last changes is damaged', highest }
+      : { latest: last.lastRevision, highest };
+  } catch (error) {
+    return { problem: (error as Error).message.trim() };
+  }
 }
 
 /** Copies each directory durably to its name with `suffix`. Then the next start with `force-new-cluster` acts. */
@@ -84,15 +125,6 @@ export async function copyData(shell: RemoteShell, paths: readonly string[], suf
 /** Stops the service, so that not even a reboot starts it. */
 export async function stopUnit(shell: RemoteShell, { role }: Service): Promise<void> {
   await run(shell, ['stop_unit', UNITS[role]]);
-}
-
-/** Stops the service. The machine starts it again when the shell ends, unless {@link keepPaused} is called. */
-export async function pauseUnit(shell: RemoteShell, { role }: Service): Promise<void> {
-  await run(shell, ['pause_unit', UNITS[role]]);
-}
-
-export async function keepPaused(shell: RemoteShell): Promise<void> {
-  await run(shell, ['keep_paused']);
 }
 
 /** Copies a local directory beside the directory `path` of the machine, durably, and compares the checksums. */

@@ -81,7 +81,9 @@ export async function finish(
     await performSteps(context, steps, { done, total: done + steps.length });
   } catch (cause) {
     const step = cause instanceof StepError ? cause.step : undefined;
-    if (signal?.aborted || !(step && 'service' in step && step.service.role === 'backup')) {
+    // A restore stops the backup before it exchanges any data.
+    const isServing = step && step.kind !== 'stop' && 'service' in step && step.service.role === 'backup';
+    if (signal?.aborted || !isServing) {
       const recorded = await readProgress(folder, 'survivor' in progress ? 'recover' : 'restore');
       // Ctrl-C also ends ssh.
       const lines = [signal?.aborted ? 'it was interrupted. The same command continues.' : (cause as Error).message];

@@ -14,7 +14,7 @@ import { configOf } from '../plan/model.js';
 import type { Progress } from '../plan/progress.js';
 import type { Step } from '../plan/steps.js';
 import { enableUnit } from '../remote/machine.js';
-import { copyData, exchangeData, keepPaused, setDataAside, stageDirectory, stopUnit } from '../remote/member-data.js';
+import { copyData, exchangeData, setDataAside, stageDirectory, stopUnit } from '../remote/member-data.js';
 import type { RestoredData } from './restored-data.js';
 import { awaitPromotion, compareMembers, tryPassword } from './result-checks.js';
 import { Services, type ServicesContext } from './services.js';
@@ -152,14 +152,12 @@ export class Performer {
   }
 
   async #recordStage(progress: Progress): Promise<void> {
-    const { folder, shells } = this.#context.site;
+    const { folder } = this.#context.site;
     await folder.update({ restoredRevision: Math.max(progress.revision, folder.state.restoredRevision ?? 0) });
     // An interrupted run may have left a dropped member in some files.
     if (progress.stage === 'starting' && progress.dropped.length > 0) await folder.setMembers(folder.state.members);
     await writeProgress(folder, progress);
     this.#progress = progress;
-    const backup = this.#context.wanted.services.find(({ role }) => role === 'backup');
-    if (backup !== undefined && shells.has(backup.machine)) await keepPaused(shells.get(backup.machine)!);
   }
 }
 

@@ -60,7 +60,7 @@ export async function runRecovery(
 async function inspectAndPlan(site: Site, contents: FolderContents, request: RecoveryRequest) {
   const { earlier, command } = request;
   const options = { ...request, sshUser: site.sshUser };
-  const run = { id: createRunId(), command, usedRevision: site.folder.state.restoredRevision ?? 0 };
+  const run = { id: createRunId(), command, nowMs: Date.now(), usedRevision: site.folder.state.restoredRevision ?? 0 };
   const data = await surveyData(site, contents.services, run.id);
   const found = earlier ? data : { ...data, ...(await surveyLogs(site, contents, data)) };
   const before = await withOpenUrls(site, situationOf(contents, found, options));
@@ -85,7 +85,9 @@ async function surveyLogs(
     return { ...log, index: log.index ?? found.usage!.get(service.name)?.committedIndex };
   });
   const situation = situationOf(wanted, found, {});
-  const backup = situation.targets.find((each) => each.service.role === 'backup' && !isOtherBackup(each, situation));
-  const shell = backup && site.shells.get(backup.service.machine);
-  return { logs, backupRevisions: shell && (await backupRevisions(shell, wanted.backup!.command)) };
+  const backup = wanted.services.find(({ role }) => role === 'backup');
+  if (backup === undefined || situation.targets.some((each) => isOtherBackup(each, situation))) return { logs };
+  const shell = site.shells.get(backup.machine);
+  if (shell === undefined) return { logs, backupRevisions: { problem: `${backup.machine} is unreachable` } };
+  return { logs, backupRevisions: await backupRevisions(shell, wanted.backup!.command) };
 }

@@ -2,18 +2,16 @@
  * Performs `cluster restore`: inspects the machines, restores the data on this machine, and prints and performs the plan.
  */
 
-import { bumpAbove } from '../../backup/read/bump-step.js';
+import { recoveryBump } from '../../backup/read/revision-bump.js';
 import { writeProgress } from '../folder/progress-files.js';
 import { createRunId, type FolderContents, readRemaining } from '../folder/wanted.js';
 import { describeMembers } from '../plan/describe.js';
 import type { DeployOptions } from '../plan/model.js';
 import type { RestoreRecord } from '../plan/progress.js';
-import { isOtherBackup } from '../plan/refusals.js';
 import { droppedMembers, planRestore } from '../plan/restore.js';
-import { isUnconfirmed, machineRefusals, type RestoreOptions } from '../plan/restore-refusals.js';
+import { machineRefusals, type RestoreOptions } from '../plan/restore-refusals.js';
 import { type Situation, situationOf } from '../plan/situation.js';
 import { wayBackOf } from '../plan/way-back.js';
-import { pauseUnit } from '../remote/member-data.js';
 import { finish, printPlan, refusalError } from './perform.js';
 import { type OpenSource, RestoredData, type RestoreSource } from './restored-data.js';
 import type { Site } from './site.js';
@@ -50,27 +48,22 @@ export async function runRestore(
   if (refusals.length > 0) throw refusalError(refusals);
   const wanted = await readRemaining(folder, dropped, stage === 'sending' ? before : undefined);
 
-  // The service prunes files that the restore is reading, and must not record a cluster that is half restored.
   const backup = before.targets.find(({ service }) => service.role === 'backup');
   const shell = backup && site.shells.get(backup.service.machine);
-  const isPreview = site.isDryRun || (stage === 'sending' && isUnconfirmed(before, request));
-  if (backup?.isRunning && !isOtherBackup(backup, before) && stage !== 'starting' && !isPreview) {
-    host.stdout.write(`Pausing the backup on ${backup.service.machine}\n`);
-    await pauseUnit(shell!, backup.service);
-  }
-
   using work = await createWorkDirectory(host, request.temporaryDirectory, folder.path);
   if (stage === 'sending') host.stdout.write('Reading and verifying the data\n');
   await host.stdout.flushed();
   // The backup's machine has the list of members that the last deployment had.
   const needsWriter = backup?.facts.record === undefined;
-  const sourceOptions = { folder, wanted, shell, work: work.path, point: earlier?.point, needsWriter };
+  const place = { work: work.path, signal: work.signal };
+  const sourceOptions = { ...place, site, before, folder, wanted, shell, point: earlier?.point, needsWriter };
   await using source = stage === 'sending' ? await request.openSource(sourceOptions) : undefined;
   const situation = await withOpenUrls(site, situationOf(wanted, { ...before.found, writer: source?.writer }, options));
   const used = Math.max(...before.found.revisions!.values(), folder.state.restoredRevision ?? 0);
-  const bumpRevision = earlier?.bumpRevision ?? Math.max(source!.bumpRevision, bumpAbove(source!.revision, used));
+  const bumpRevision =
+    earlier?.bumpRevision ?? Math.max(source!.bumpRevision, recoveryBump(source!.revision, used, Date.now()));
   const members = wanted.members.filter(({ name }) => !dropped.includes(name));
-  const data = source && new RestoredData({ source, id, members, bumpRevision, work: work.path, signal: work.signal });
+  const data = source && new RestoredData({ source, id, members, bumpRevision, ...place });
   const chosen = earlier ?? {
     ...{ id, request: request.request, bumpRevision, dropped },
     ...(await describeSource(source!, data!, situation, members[0]!.name)),

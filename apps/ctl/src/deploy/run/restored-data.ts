@@ -10,7 +10,9 @@ import type { MemberUrls } from '../../formats/member-address.js';
 import type { FolderContents } from '../folder/wanted.js';
 import { dataPathsOf } from '../plan/data-directories.js';
 import type { Service, Writer } from '../plan/model.js';
+import type { Situation } from '../plan/situation.js';
 import type { RemoteShell } from '../remote/remote-shell.js';
+import type { Site } from './site.js';
 
 /** The state to restore. Its files are on this machine. */
 export interface RestoreSource extends AsyncDisposable {
@@ -26,6 +28,10 @@ export interface RestoreSource extends AsyncDisposable {
 }
 
 export interface SourceOptions {
+  readonly site: Site;
+  /** The machines before the restore. */
+  readonly before: Situation;
+  readonly signal: AbortSignal;
   readonly folder: ClusterFolder;
   readonly wanted: FolderContents;
   /** On the backup's machine, if that was reached. */

@@ -173,7 +173,7 @@ export class World {
       adoptOwner: async () => undefined,
     };
     const { snapshot: opened, changes, chain, poll, notes, uncertainLeases } = point;
-    const bumpRevision = typeof bump === 'number' ? bump : defaultBump(point, bump === 'one of several');
+    const bumpRevision = typeof bump === 'number' ? bump : defaultBump(point, bump === 'one of several', 0);
     const member = { dataDirectory: '/restored', bumpRevision, markCompacted: bumpRevision > 0 };
     await restoreSnapshotOn(host, { file: point.full.file.name, opened, changes, ...member });
     const contents = await readContents(await fileSystem.open('/restored/member/snap/db', 'read'), bumpRevision);

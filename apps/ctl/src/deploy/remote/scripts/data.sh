@@ -61,15 +61,6 @@ forget_force() {
 # stop_unit UNIT: it also stays stopped after a reboot.
 stop_unit() { systemctl disable --now "$1"; }
 
-# pause_unit UNIT: stops it until this session ends, however it ends.
-pause_unit() {
-  echo "$1" > "$WORK/paused-unit"
-  systemctl stop "$1"
-}
-
-# The paused unit stays stopped when this session ends.
-keep_paused() { rm -f "$WORK/paused-unit"; }
-
 new_directory() {
   mkdir -m 700 "$1"
   chown -h kontiki: "$1"

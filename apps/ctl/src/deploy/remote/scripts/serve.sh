@@ -43,9 +43,6 @@
 
   # shellcheck disable=SC2317
   finish() {
-    # A restore pauses the backup, which must run again if the restore ends early.
-    [ ! -e "$WORK/paused-unit" ] ||
-      timeout -k 5 30 systemctl start --no-block "$(< "$WORK/paused-unit")" &> /dev/null 8>&- 9>&-
     # A transfer that is stuck still has the lock's file open.
     flock -u 9
     rm -rf "$WORK" "$large"
