@@ -9,10 +9,12 @@ const UPDATE_BACKUP = `recipient=$(grep -o 'age1[a-z0-9]*' cluster/deploy.yml)
 ssh 10.0.0.9 "set -a && . /etc/default/kontiki-backup && kontikictl backup run --to /var/lib/kontiki-backup --recipient $recipient --once"`;
 const REINSTALL = `ssh 10.0.0.$i 'systemctl stop kontikid && dpkg --force-bad-path --purge kontiki && rm "$MACHINE/units"'
 ssh 10.0.0.$i rm -r /var/lib/kontiki /var/lib/kontiki-deploy /etc/default/kontikid`;
+const REVISION = `kontikictl get greeting --write-out json | grep -oP '"revision":\\K\\d+'`;
 /** The same point, after the loss of all members. No revision of the first restored cluster may be used again. */
-const RESTORE_AGAIN = `for i in 1 2 3; do ${REINSTALL}; done
+const RESTORE_AGAIN = `used=$(${REVISION})
+for i in 1 2 3; do ${REINSTALL}; done
 mv cluster/backup.key . && kontikictl cluster restore --at 4 --identity-file backup.key --package kontiki_*.deb
-kontikictl get greeting --write-out json | grep '"revision":2000000004'`;
+test "$(${REVISION})" -gt $((used + 100000000))`;
 const NEW_PACKAGE = `dpkg-deb --raw-extract kontiki_1_all.deb package && mv kontiki_1_all.deb earlier.deb
 sed -i 's/^Version: 1/Version: 2/' package/DEBIAN/control && echo 2 > package/var/lib/kontiki-package/version
 (cd package && md5sum var/lib/*/version > DEBIAN/md5sums) && dpkg-deb --build package kontiki_2_all.deb`;

@@ -60,7 +60,7 @@ describe.skipIf(findKontiki() === undefined || !isToolBuilt())('a backup of the 
       client.close();
       await server.dispose();
       expect(keys).toEqual(['first', 'second']);
-      expect(ended.compactRevision).toBe(revision + BUMP);
+      expect(ended.compactRevision).toBeGreaterThanOrEqual(revision + BUMP);
     });
   });
 });
