@@ -27,6 +27,14 @@ describe('a transaction as a function', () => {
     expect([result, (await client.get('a'))?.value, await client.get('b')]).toEqual(['done', '2', undefined]);
   });
 
+  it('treats texts that are stored as the same key as one', async () => {
+    await stm(client, async (tx) => {
+      tx.put('a\ud83d', '1');
+      tx.put('a\ud83e', `${await tx.get('a\ud83f')}2`);
+    });
+    expect((await client.get('a\ud83d'))?.value).toBe('12');
+  });
+
   it('writes nothing if its function throws', async () => {
     const failing = stm(client, (tx) => {
       tx.put('a', '1');

@@ -114,8 +114,7 @@ export class Tx<V = string, In = V> {
     const surplus: unknown = arguments[1];
     return this.#tracked(async () => {
       refuseSurplus(surplus, 'tx.get takes only a key');
-      check('key', key, TEXT);
-      const write = this.#writes.get(key);
+      const write = this.#writes.get(storedForm(key));
       if (write === undefined) return (await this.#entry(key))?.value;
       return write.value === undefined ? undefined : this.#store.format.codec.decode(toBytes(write.value));
     });
@@ -123,10 +122,7 @@ export class Tx<V = string, In = V> {
 
   /** A key with its revisions, without writes of this transaction. */
   entry(key: string): Promise<KeyValue<V> | undefined> {
-    return this.#tracked(async () => {
-      check('key', key, TEXT);
-      return this.#entry(key);
-    });
+    return this.#tracked(async () => this.#entry(key));
   }
 
   /**
@@ -135,7 +131,7 @@ export class Tx<V = string, In = V> {
    * @throws EtcdError `INVALID_VALUE`
    */
   put(key: string, value: In, options?: { readonly lease?: LeaseRef | 'keep' | 'none' | undefined }): void {
-    this.#checkWrite(key);
+    key = this.#keyToWrite(key);
     const { format, op } = this.#store;
     const isDeleted = this.#writes.has(key) && this.#writes.get(key)?.value === undefined;
     const omitsLease = options?.lease === undefined && !isDeleted;
@@ -146,8 +142,7 @@ export class Tx<V = string, In = V> {
   delete(key: string): void {
     // biome-ignore lint/complexity/noArguments: a parameter would make the mistake legal in TypeScript.
     refuseSurplus(arguments[1], 'tx.delete takes only a key');
-    this.#checkWrite(key);
-    this.#writes.set(key, { op: this.#store.op.delete(key), value: undefined });
+    this.#writes.set(this.#keyToWrite(key), { op: this.#store.op.delete(key), value: undefined });
   }
 
   /** Runs the function. Afterwards the transaction can only be committed. @internal */
@@ -193,9 +188,8 @@ export class Tx<V = string, In = V> {
     return { revision: result.revision, kvs, key: changed ?? [...this.#writes.keys()].find((key) => !reads.has(key)) };
   }
 
-  #checkWrite(key: string): void {
-    check('key', key, TEXT);
-    if (!this.#hasEnded) return;
+  #keyToWrite(key: string): string {
+    if (!this.#hasEnded) return storedForm(key);
     const message = `${describe(key)} was written after the function of stm has ended: ${AWAIT_REMEDY}`;
     this.#misuse = new EtcdError('INVALID_ARGUMENT', message, { key });
     throw new EtcdError('CLOSED', message, { key });
@@ -220,8 +214,9 @@ export class Tx<V = string, In = V> {
   }
 
   #entry(key: string): Promise<KeyValue<V> | undefined> {
-    const read = this.#reads.get(key) ?? this.#read(key);
-    this.#reads.set(key, read);
+    const stored = storedForm(key);
+    const read = this.#reads.get(stored) ?? this.#read(stored);
+    this.#reads.set(stored, read);
     return read;
   }
 
@@ -313,6 +308,12 @@ async function runUntilCommitted<T, V, In>(
     }
   }
   throw new EtcdError('FAILED_PRECONDITION', `others were faster than the transaction, ${attempts} times`);
+}
+
+/** UTF-8 has no halves of surrogate pairs, so texts that differ only in those are the same key. */
+function storedForm(key: string): string {
+  check('key', key, TEXT);
+  return key.toWellFormed();
 }
 
 /** Reads several keys at one revision. */

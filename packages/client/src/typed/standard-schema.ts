@@ -26,7 +26,9 @@ export interface StandardIssue {
 
 /** @returns the output of the schema @throws TypeError with all issues and their paths */
 export function validate<Out>(schema: StandardSchema<unknown, Out>, value: unknown): Out {
-  return outputOf(resultOf(schema, value));
+  const result = resultOf(schema, value);
+  if (result.issues === undefined) return result.value;
+  throw new TypeError(describeIssues(result.issues));
 }
 
 /** @throws TypeError if the schema is asynchronous */
@@ -38,12 +40,6 @@ export function resultOf<Out>(schema: StandardSchema<unknown, Out>, value: unkno
   throw new TypeError(
     'the schema validates asynchronously, a codec can not wait; or one of its conversions has thrown',
   );
-}
-
-/** @throws TypeError with all issues and their paths */
-export function outputOf<Out>(result: StandardResult<Out>): Out {
-  if (result.issues === undefined) return result.value;
-  throw new TypeError(describeIssues(result.issues));
 }
 
 export function describeIssues(issues: readonly StandardIssue[]): string {
