@@ -11,12 +11,12 @@ import type { Finding } from './maintenance/corruption-check.js';
 import type { EmergencyCompaction } from './maintenance/emergency-compaction.js';
 import type { Candidacies } from './membership/candidacy.js';
 import type { MembershipChanges } from './membership/membership-changes.js';
-import type { PeerGuard } from './membership/peer-guard.js';
 import type { Rebuilds, RejoinReadiness } from './membership/rebuilds.js';
 import type { Holdings } from './memory/holdings.js';
 import type { MemoryGuard } from './memory/memory-guard.js';
 import type { Renewers } from './memory/renewers.js';
 import type { Trouble, TroubleKind } from './observability/trouble.js';
+import type { PeerGuard } from './recovery/peer-guard.js';
 import type { Database } from './storage/database.js';
 import type { MemberSnapshots } from './storage/snapshots.js';
 

@@ -48,7 +48,7 @@ describe('a flag that stays set', () => {
     expect(forced.log.join()).toContain('has acted already');
   });
 
-  it.each(['deleting the record', 'a start without it', 'other peer listeners'])(
+  it.each(['deleting the record', 'a start without it'])(
     'does nothing after another loss of the quorum, but acts again after %s',
     async (remedy) => {
       const [cluster, forced] = await grown(3);
@@ -62,12 +62,25 @@ describe('a flag that stays set', () => {
       forced.kill();
       if (remedy === 'deleting the record') await forced.disk.remove(RECORD);
       if (remedy === 'a start without it') await Object.assign(forced, { flags: [] }).open();
-      const listeners = remedy === 'other peer listeners' ? ['--listen-peer-urls=http://127.0.0.1:61380'] : [];
-      await recover(cluster, [FORCE, ...listeners]);
+      await recover(cluster);
       expect(cluster.roles).toEqual([forced.name]);
       expect(forced.running.store.revision).toBe(REVISION + 2 * BILLION);
     },
   );
+
+  it('refuses a start with other peer listeners, until it is removed', async () => {
+    const [cluster, forced] = await grown(3);
+    await recover(cluster);
+    await cluster.add();
+    await cluster.add();
+    await cluster.wait(forced.stop());
+    forced.flags = [FORCE, '--listen-peer-urls=http://127.0.0.1:2380'];
+    forced.start();
+    await cluster.until('a refusal', () => forced.exit);
+    expect(String(forced.exit)).toContain(RECORD);
+    await Object.assign(forced, { flags: forced.flags.slice(1) }).open();
+    expect([(await cluster.hashes()).size, cluster.roles.length]).toEqual([1, 3]);
+  });
 
   it('does not act on the data that a rebuild has brought', async () => {
     const [cluster, forced] = await grown(1);

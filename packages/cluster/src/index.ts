@@ -40,6 +40,7 @@ export {
   type PeerProfile,
   type PeerRole,
   type PeerVerdict,
+  servesRestoredAlone,
 } from './peer-rules.js';
 export {
   decodeRebuild,

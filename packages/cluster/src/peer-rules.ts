@@ -2,7 +2,7 @@
  * Decides whether a peer with the same cluster id belongs to the same cluster, and what its existence says about the
  * data of this member. See docs/decisions/0036-cluster-identity.md.
  */
-import { EMPTY_ORIGIN, originOfIdentity, UNKNOWN_ORIGIN } from './identity.js';
+import { EMPTY_ORIGIN, isRestoredOrigin, originOfIdentity, UNKNOWN_ORIGIN } from './identity.js';
 
 export const PEER_ROLES = ['leader', 'voter', 'learner'] as const;
 export type PeerRole = (typeof PEER_ROLES)[number];
@@ -47,6 +47,11 @@ export function judgePeer(own: LocalFacts, peer: PeerProfile): PeerVerdict {
 /** Whether the cluster cannot be told from one whose majority has lost its disks, and has bootstrapped again. */
 export function mayBeWiped({ identity, hasClientWrite }: Pick<LocalFacts, 'identity' | 'hasClientWrite'>): boolean {
   return !hasClientWrite && identity !== undefined && originOfIdentity(identity) === EMPTY_ORIGIN;
+}
+
+/** Whether a member was restored alone and has begun to serve. The entry that lets it serve gives it its identity. */
+export function servesRestoredAlone({ origin, cofounders, identity }: PeerProfile): boolean {
+  return isRestoredOrigin(origin) && cofounders?.length === 1 && identity !== undefined;
 }
 
 function mismatchOf(a: PeerProfile, b: PeerProfile): HistoryMismatch | undefined {

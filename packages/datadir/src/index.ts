@@ -45,11 +45,15 @@ export {
 } from './layout/force-record.js';
 export { missingLog, setAsideSuperseded, upgradeFormat } from './layout/format.js';
 export {
+  markIn,
   readCorruptionMark,
   readRefusalMark,
   refusalMarkIn,
+  removeMark,
   setCorruptionMark,
+  setExportMark,
   setRefusalMark,
+  setRemovalMark,
 } from './layout/marks.js';
 export { lockMemberDirectory } from './layout/member-lock.js';
 export { MemberRemovedError } from './layout/member-removed-error.js';

@@ -69,8 +69,8 @@ export interface PeerEvents {
   reportMisaddressed?(message: Message): void;
   /** Whether `id` belongs to a removed member. */
   isRemoved(id: bigint): boolean;
-  /** Called when a peer responds that this member was removed. May be called repeatedly. */
-  onRemoved(): void;
+  /** Called when a peer responds that this member was removed. May be called repeatedly. @param identity  of the peer's cluster */
+  onRemoved(identity: string | undefined): void;
 }
 
 /** Learns of peers that are rejected because their cluster, version or origin does not match. */

@@ -7,6 +7,7 @@ import { PeerError } from './errors.js';
 import { parseRejection, requestHeaders } from './headers.js';
 import { type InFlightRequest, startRequest } from './in-flight-request.js';
 import type { Traffic } from './metrics.js';
+import { parseProfile } from './profile-headers.js';
 import { encodeMessage, estimateBytes } from './wire/codec.js';
 
 export interface PipelineOptions {
@@ -118,7 +119,7 @@ export class Pipeline {
           }
           const rejection = parseRejection(status, headers, text, identity);
           failed(rejection === 'removed' ? 'this member was removed' : rejection.reason);
-          if (rejection === 'removed' && !this.#stopped) events.onRemoved();
+          if (rejection === 'removed' && !this.#stopped) events.onRemoved(parseProfile(0n, headers).identity);
         },
         (error: unknown) => failed(messageOf(error)),
       )

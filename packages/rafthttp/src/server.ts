@@ -263,7 +263,9 @@ export class PeerServer {
   #withClusterId(path: string, response: HttpResponse): HttpResponse {
     if (path === PROBING_PATH) return response;
     const clusterId = hexId(this.#context.identity.clusterId);
-    return { ...response, headers: { 'X-Etcd-Cluster-ID': clusterId, ...response.headers } };
+    // A removed member stays stopped only if the response has its identity.
+    const profile = response.status === 403 && profileHeaders(this.#context.identity.admission?.profile());
+    return { ...response, headers: { 'X-Etcd-Cluster-ID': clusterId, ...profile, ...response.headers } };
   }
 }
 

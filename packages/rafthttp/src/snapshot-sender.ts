@@ -8,6 +8,7 @@ import { PeerError } from './errors.js';
 import { isOurCluster, parseRejection, requestHeaders } from './headers.js';
 import { type InFlightRequest, type PeerResponse, startRequest } from './in-flight-request.js';
 import type { Traffic } from './metrics.js';
+import { parseProfile } from './profile-headers.js';
 import {
   FILES_PATH,
   type FilePart,
@@ -225,7 +226,7 @@ export class SnapshotSender {
   #refusal({ status, headers, body }: PeerResponse): PeerError {
     const { identity, events } = this.#context;
     const rejection = parseRejection(status, headers, body, identity);
-    if (rejection === 'removed') events.onRemoved();
+    if (rejection === 'removed') events.onRemoved(parseProfile(0n, headers).identity);
     return new PeerError('PEER_REFUSED', rejection === 'removed' ? 'this member was removed' : rejection.reason);
   }
 

@@ -216,7 +216,7 @@ export class StreamReader {
         else if (isHistoryMismatch(text)) historyMismatchOf(peer, headers, identity);
         const rejection = parseRejection(statusCode, headers, text, identity);
         this.#lost(request, url, rejection === 'removed' ? 'this member was removed' : rejection.reason);
-        if (rejection === 'removed') events.onRemoved();
+        if (rejection === 'removed') events.onRemoved(parseProfile(0n, headers).identity);
       },
     };
   }

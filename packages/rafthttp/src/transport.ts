@@ -52,7 +52,7 @@ export class PeerTransport implements Transport {
         reportMisaddressed: (message) => whileRunning(() => options.reportMisaddressed?.(message)),
         reportProcessExit: (id) => whileRunning(() => options.reportProcessExit(id)),
         isRemoved: (id) => options.isRemoved(id),
-        onRemoved: () => whileRunning(() => options.onRemoved()),
+        onRemoved: (identity) => whileRunning(() => options.onRemoved(identity)),
       },
       snapshots: options.snapshots,
       refusals: options.refusals,

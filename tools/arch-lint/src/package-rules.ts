@@ -117,6 +117,7 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       ['storage/', 'apply/'],
       ['consensus/'],
       ['membership/', 'maintenance/'],
+      ['recovery/'],
       ['member-parts.ts', 'reads/'],
       ['admission/', 'availability/'],
       ['rpc/', 'autopilot/'],

@@ -1,7 +1,7 @@
 import { NOT_SERVING_YET } from '@kontiki/daemon/grpc';
 import { withReason } from '@kontiki/daemon/log';
 import { Deferred, type Logger } from '@kontiki/std';
-import { LONE_RESTORE_REMEDY } from '../membership/lone-restore.js';
+import { LONE_RESTORE_REMEDY } from '../recovery/lone-restore.js';
 
 /** What a member waits for in each state in which it serves no clients. */
 const WAITING_FOR = {
@@ -10,7 +10,7 @@ const WAITING_FOR = {
   waiting_for_leader: 'it is waiting for a leader',
   enabling_auth: 'it must enable authentication first (--initial-root-password-file), which needs a quorum',
   identity_conflict:
-    'its cluster is new and empty, but a listed member was restored or has keys of an earlier cluster, so data may be missing here. Run "kontikictl doctor" to recover those keys. If you have reset the cluster on purpose, stop that member',
+    'a listed voter has other data: it was restored, or this cluster is new and empty. To keep the data of that machine, stop this member, and move its data away. To keep the data here, stop that machine. Run "kontikictl doctor" to compare them',
   restored_alone: `it was restored alone, and members of another cluster are running. ${LONE_RESTORE_REMEDY}` as string,
   others_serve:
     'it cannot catch up, or its data is lost or corrupt, so it leaves its clients to the members that serve. Run "kontikictl doctor" for the cause. kontikictl still reaches this member if it is the only endpoint',
@@ -43,7 +43,7 @@ export interface GateFacts {
   readonly mustEnableAuth: boolean;
   /** Its cluster has started empty and has no client write yet, so it could be a majority that has lost its disks. */
   readonly mayBeWiped?: boolean;
-  /** In such a cluster: a listed voter was restored, or has another cluster identity and keys. */
+  /** A listed voter was restored alone and serves; or, in such a cluster, was restored or has keys of another cluster. */
   readonly hasSurvivor?: boolean;
   /** It was restored alone and has never served, and another cluster claims its place. */
   readonly hasRival?: boolean;

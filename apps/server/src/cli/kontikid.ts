@@ -133,9 +133,14 @@ function welcome({ advertise, member }: ServerOptions, { hasConsole }: Server, l
 }
 
 /** Exits with code 0, so that a supervisor does not restart a member that was removed on purpose. */
-async function exitAfterRemoval(logger: ServerLogger, error: Error, dataDirectory: string): Promise<never> {
+async function exitAfterRemoval(
+  logger: ServerLogger,
+  error: MemberRemovedError,
+  dataDirectory: string,
+): Promise<never> {
   logger.named('main').warn(`${error.message}; its data directory is kept but can no longer be used`, {
     'data-dir': dataDirectory,
+    remedy: error.remedy,
   });
   await logger.close();
   process.exit(0);

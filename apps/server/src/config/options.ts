@@ -147,7 +147,7 @@ export interface ClusteringOptions {
   readonly rejoins?: boolean | undefined;
   /** Start as a new cluster with this member only and its existing data. */
   readonly forceNewCluster: boolean;
-  /** What that adds to the revision. Absent: a billion, unless the member has every write of its cluster. */
+  /** What a force, or the first start after a lone restore by another tool, adds to the revision. Absent: see `raisedRevision`. */
   readonly forceBumpAmount?: number;
   /** Reasons why a member without data must not bootstrap a cluster. It may still join one. */
   readonly bootstrapConflicts?: readonly BootstrapConflict[];

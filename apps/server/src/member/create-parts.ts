@@ -17,11 +17,11 @@ import { LearnerLimit } from '../membership/learner-limit.js';
 import { MembershipChanges } from '../membership/membership-changes.js';
 import { Rebuilds, type RebuildsOptions } from '../membership/rebuilds.js';
 import type { MemoryGuard } from '../memory/memory-guard.js';
+import { acquireIdentity } from '../recovery/acquire-identity.js';
+import { rejoinReadiness } from '../recovery/removal.js';
 import type { MemberSnapshots } from '../storage/snapshots.js';
-import { acquireIdentity } from './acquire-identity.js';
 import type { MemberTables } from './load-tables.js';
 import type { MemberStorage } from './open-storage.js';
-import { rejoinReadiness } from './removal.js';
 import type { StartContext } from './start-context.js';
 import type { StartedRaft } from './start-raft.js';
 

@@ -3,7 +3,7 @@
  */
 import { SimpleTokens } from '@kontiki/auth/node';
 import { CleanupStack } from '@kontiki/daemon/process';
-import { bumpRevision, DataDirError, discardLog, REPAIR_OR_REBUILD } from '@kontiki/datadir';
+import { bumpRevision, DataDirError, discardLog, REPAIR_OR_REBUILD, raisedRevision } from '@kontiki/datadir';
 import { RaftDriver } from '@kontiki/raft';
 import { Quota } from '../apply/quota.js';
 import { corruptionIn } from '../storage/corruption.js';
@@ -22,9 +22,11 @@ const NO_TICKS_MS = 2 ** 31 - 1;
 export async function finishForce(context: StartContext, storage: MemberStorage): Promise<MemberStorage> {
   const { force, backend, raftLog } = storage;
   const bump = force.pendingBump;
-  if (bump === undefined || storage.refusal !== undefined) return storage;
+  if (bump === undefined || storage.stoppedBy !== undefined) return storage;
   const current = await applyLog(context, storage);
-  const { amount, revision = current + amount } = bump;
+  const { clock } = context.dependencies;
+  const { revision = bump.isDefault ? raisedRevision(current, clock.now()) : current + bump.amount } = bump;
+  const amount = bump.revision === undefined ? revision - current : bump.amount;
   if (current < revision) {
     await force.record({ amount, revision });
     await bumpRevision(backend, revision);

@@ -4,9 +4,9 @@ import { Holdings } from '../memory/holdings.js';
 import { Renewers } from '../memory/renewers.js';
 import { logAlarm } from '../observability/events.js';
 import { MAX_WHOLE_BYTES } from '../reads/plan-sender.js';
+import { removalError } from '../recovery/removal.js';
 import { openTables, type Tables } from '../storage/open-tables.js';
 import type { MemberStorage } from './open-storage.js';
-import { removalError } from './removal.js';
 import type { StartContext } from './start-context.js';
 
 /** Time between two checkpoints of a lease, as in etcd. */

@@ -13,6 +13,8 @@ import { estimateData, NO_DATA } from '../memory/estimate.js';
 import { estimateHeap } from '../memory/heap-estimate.js';
 import { MemoryGuard } from '../memory/memory-guard.js';
 import { Trouble } from '../observability/trouble.js';
+import type { OwnDirectory } from '../recovery/own-directory.js';
+import { checkNotStopped, recordRefusal } from '../recovery/refusal.js';
 import { corruptionIn } from '../storage/corruption.js';
 import { keepCorruptionMark } from './corruption-mark.js';
 import { createParts } from './create-parts.js';
@@ -22,7 +24,6 @@ import { createSnapshots } from './install-snapshots.js';
 import { loadTables } from './load-tables.js';
 import { watchLiveFiles } from './lost-files.js';
 import { openMemberStorage } from './open-storage.js';
-import { checkNotRefused, recordRefusal } from './refusal.js';
 import { withSharedTicks } from './shared-ticks.js';
 import { startAutopilot } from './start-autopilot.js';
 import type { StartContext } from './start-context.js';
@@ -44,6 +45,7 @@ export interface LocalMember extends MemberParts {
   readonly recoveredCommit: number;
   /** The directory `member/snap`, and the term, last log index and database revision at the start. */
   readonly opened: { readonly snap: string; readonly term: number; readonly index: number; readonly revision: number };
+  readonly directory: OwnDirectory;
   /** Rejects with the error that made the member stop by itself. */
   readonly failed: Promise<never>;
   /** Undoes {@link openLocalMember}, in reverse order. */
@@ -101,7 +103,7 @@ export async function openLocalMember(options: ServerOptions, dependencies: Memb
     await keepCorruptionMark(context, found);
     const storage = await finishForce(context, found);
     const tables = await loadTables(context, storage, () => memory?.garbagePauseMs() ?? 0);
-    await checkNotRefused(context, storage, tables.membership);
+    await checkNotStopped(context, storage, tables.membership);
     const opened = {
       snap: storage.dataDir.snap,
       term: storage.log.hardState?.term ?? 0,
@@ -167,6 +169,7 @@ export async function openLocalMember(options: ServerOptions, dependencies: Memb
       checkBeforeServing,
       recoveredCommit,
       opened,
+      directory: storage.directory,
       failed: failure.promise,
       stop,
     };

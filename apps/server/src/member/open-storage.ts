@@ -1,7 +1,6 @@
-import { hexId, type KnownMember } from '@kontiki/cluster';
+import { hexId } from '@kontiki/cluster';
 import {
   checkNotRunning,
-  type DataDir,
   DataDirError,
   dataDirPaths,
   type EtcdMigrationOptions,
@@ -12,41 +11,30 @@ import {
   openDataDir,
   openOrigin,
   type RaftLog,
-  type RecoveredRaftLog,
-  readRefusalMark,
   restoreDatabaseName,
 } from '@kontiki/datadir';
 import type { ConfState } from '@kontiki/raft';
+import type { MemberFiles } from '../recovery/context.js';
+import { ForcedStart } from '../recovery/forced-start.js';
+import { OwnDirectory } from '../recovery/own-directory.js';
+import { type Started, startFromFiles } from '../recovery/start.js';
 import { defragmentAtBoot } from '../storage/boot-defrag.js';
 import { type Database, databaseOf } from '../storage/database.js';
 import { SwappableBackend } from '../storage/swappable-backend.js';
-import { ForcedStart } from './forced-start.js';
-import { openStorage } from './recovery.js';
+import { openStorage } from './open-files.js';
 import type { StartContext } from './start-context.js';
 
 export const NO_MEMBERS: ConfState = { voters: [], learners: [] };
 
 /** The open data directory of a member. */
-export interface MemberStorage {
-  readonly memberId: bigint;
-  readonly clusterId: bigint;
-  readonly dataDir: DataDir;
+export interface MemberStorage extends MemberFiles, Started {
   readonly backend: SwappableBackend;
   /** The directory of the database in use. */
   readonly databasePath: string;
   readonly database: Database;
-  /** Content of the log at the start. */
-  readonly log: RecoveredRaftLog;
   /** Appends to the log. */
   readonly raftLog: RaftLog;
-  /** Members of the cluster that a new member joins; empty otherwise. */
-  readonly knownMembers: readonly KnownMember[];
-  /** A checksum of the data with which this member has founded the cluster; undefined if it has joined. */
-  readonly origin: string | undefined;
-  /** Whether this start has created the log. */
-  readonly isNew: boolean;
-  /** Why an earlier process has refused to run on this data, if one has. */
-  readonly refusal: string | undefined;
+  readonly directory: OwnDirectory;
   readonly force: ForcedStart;
 }
 
@@ -65,13 +53,18 @@ export async function openMemberStorage(context: StartContext): Promise<MemberSt
   } catch (error) {
     const advice = force?.repeatAdvice;
     // The remedy for a missing log is the flag that has just been ignored.
-    if (advice !== undefined && error instanceof DataDirError && error.message.includes('--force-new-cluster'))
+    if (
+      advice !== undefined &&
+      error instanceof DataDirError &&
+      /--force-new-cluster(?! has acted)/.test(error.message)
+    )
       throw new DataDirError(`${error.message}. That flag is set, but has acted already. ${advice}`, { cause: error });
     throw explainDenial(error, paths);
   }
 }
 
-async function open({ options, dependencies, onStop, fail }: StartContext, force: ForcedStart): Promise<MemberStorage> {
+async function open(context: StartContext, force: ForcedStart): Promise<MemberStorage> {
+  const { options, dependencies, onStop, fail } = context;
   const { fileSystem, clock, logger, metrics } = dependencies;
   const { dataDirectory, walDirectory } = options.member;
   const migration: EtcdMigrationOptions = {
@@ -83,6 +76,7 @@ async function open({ options, dependencies, onStop, fail }: StartContext, force
     findEtcdLock: async (database, wal) => dependencies.findEtcdLock?.(database, wal),
     allowMissingLog: force.isFirst,
     discardsV2Data: options.clustering.discardsV2Data,
+    bumpAmount: options.clustering.forceBumpAmount,
   };
   // Before anything is created in the directory, including locks.
   const paths = dataDirPaths(dataDirectory, walDirectory);
@@ -109,8 +103,9 @@ async function open({ options, dependencies, onStop, fail }: StartContext, force
   await defragmentAtBoot(database, options.tuning.bootstrapDefragThresholdMegabytes, logger('storage/boot-defrag'));
   const meta = new MetaTable(backend);
   const applied = meta.applied().index;
-  const refusal = await readRefusalMark(fileSystem, dataDir.snap);
-  const log = refusal === undefined ? await force.apply({ ...opened, backend }) : opened.log;
+  const isNew = opened.isNew || opened.hasRejoined;
+  const started = await startFromFiles(context, dataDir, force, { ...opened, backend, isNew });
+  const { log } = started;
   const { nodeId: memberId, clusterId } = log.metadata;
   logger('storage/bootstrap').info(opened.isNew ? 'created a new member' : 'recovered a member', {
     'data-dir': dataDir.root,
@@ -127,11 +122,11 @@ async function open({ options, dependencies, onStop, fail }: StartContext, force
     backend,
     databasePath: opened.path,
     database,
-    log,
     raftLog: opened.raftLog,
     knownMembers: opened.known,
     isNew: opened.isNew,
-    refusal,
+    ...started,
+    directory: await OwnDirectory.open(fileSystem, dataDir.snap),
     force,
   };
 }

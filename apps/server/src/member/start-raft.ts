@@ -1,19 +1,21 @@
 import { SimpleTokens } from '@kontiki/auth/node';
 import { type RecoveredRaftLog, restoredIndexOf } from '@kontiki/datadir';
 import { NO_NODE, RaftDriver, RaftError, type RaftStatus } from '@kontiki/raft';
-import type { Timer } from '@kontiki/std';
+import { EMPTY, type Timer } from '@kontiki/std';
 import { firstEntryOfTerm } from '../apply/lease-checkpoint.js';
 import { Quota } from '../apply/quota.js';
 import type { Outcome, StateMachinePorts } from '../apply/state-machine.js';
 import { ForwardedProposals } from '../consensus/forwarded-proposals.js';
 import { Leadership } from '../consensus/leadership.js';
-import type { PeerGuard } from '../membership/peer-guard.js';
 import { PeerSynchronizer } from '../membership/peer-synchronizer.js';
 import { raftLog } from '../observability/events.js';
 import { countKeys } from '../observability/key-count.js';
+import { announceLoneRestore } from '../recovery/announce-lone-restore.js';
+import type { PeerGuard } from '../recovery/peer-guard.js';
+import { recordRefusal } from '../recovery/refusal.js';
+import { inquireAboutRemoval, removalError } from '../recovery/removal.js';
 import { corruptionIn } from '../storage/corruption.js';
 import type { MemberSnapshots, SnapshotCheck } from '../storage/snapshots.js';
-import { announceLoneRestore } from './announce-lone-restore.js';
 import { createCatchUpFiles } from './catch-up-files.js';
 import { createPeerGuard, trackLoneFounder } from './create-peer-guard.js';
 import { createStateMachine } from './create-state-machine.js';
@@ -21,8 +23,6 @@ import type { PeerTransportPort } from './dependencies.js';
 import { SnapshotInstaller } from './install-snapshots.js';
 import type { MemberTables } from './load-tables.js';
 import { type MemberStorage, NO_MEMBERS } from './open-storage.js';
-import { recordRefusal } from './refusal.js';
-import { inquireAboutRemoval, removalError } from './removal.js';
 import { createSnapshotCheck } from './snapshot-check.js';
 import type { StartContext } from './start-context.js';
 
@@ -73,11 +73,13 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
   const leadership = new Leadership(memberId, log.hardState?.term ?? 0);
   const restoredIndex = restoredIndexOf(log);
   let isLeaving = false;
+  let isProven = false;
   // Each of the other members says so, repeatedly.
-  const removed = (): void => {
+  const removed = (identity?: string): void => {
+    isProven ||= identity !== undefined && identity === membership.identity;
     if (isLeaving) return;
     isLeaving = true;
-    removalError(context, storage, membership).then(fail, fail);
+    removalError(context, storage, membership, () => isProven).then(fail, fail);
   };
   const isLoneFounder = trackLoneFounder(storage, membership);
   let isRefusing = false;
@@ -156,7 +158,9 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
       electionTicks: Math.round(electionMs / heartbeatMs),
       heartbeatTicks: 1,
       preVote,
-      firstEntry: (index) => firstEntryOfTerm(index, tables.meta.applied().index, tables),
+      // An empty entry discards the countdowns of leases.
+      firstEntry: (index) =>
+        storage.directory.isOwn ? firstEntryOfTerm(index, tables.meta.applied().index, tables) : EMPTY,
       directReads: (leader) => transport.featuresOf(leader).directReads,
       followerCommit: (follower) => followerCommit && transport.featuresOf(follower).followerCommit,
       // A member that was left out of the restore has the same id, and must not have entries of the same index and term.

@@ -20,7 +20,7 @@ export function warnOfContradictions(
   const owner = members.find(
     (other) => other !== own && other.peerUrls.some((url) => advertise.peerUrls.includes(url)),
   );
-  if (configured !== DEFAULT_PEER_URL && configured !== own.peerUrls.toSorted().join()) {
+  if (members.length > 1 && hasOtherPeerUrls({ advertise }, own)) {
     logger.warn('--initial-advertise-peer-urls differs from the stored peer URLs, which the other members use', {
       configured: advertise.peerUrls,
       stored: own.peerUrls,
@@ -48,6 +48,23 @@ export function warnOfContradictions(
     remedy:
       'if they were removed or have moved, set it to the stored list; otherwise run `kontikictl doctor` with the endpoints of all members',
   });
+}
+
+/** Whether the flags name peer URLs, and these are not the stored ones. */
+export function hasOtherPeerUrls(
+  { advertise }: Pick<ServerOptions, 'advertise'>,
+  own: Pick<Member, 'peerUrls'>,
+): boolean {
+  const configured = advertise.peerUrls.toSorted().join();
+  return configured !== DEFAULT_PEER_URL && configured !== own.peerUrls.toSorted().join();
+}
+
+/** Whether the flags give the member another name or other peer URLs than it has stored. */
+export function differsFromStored(
+  options: Pick<ServerOptions, 'member' | 'advertise'>,
+  own: Pick<Member, 'name' | 'peerUrls'>,
+): boolean {
+  return hasOtherPeerUrls(options, own) || (own.name !== '' && own.name !== options.member.name);
 }
 
 /** The peer URLs of each member that `--initial-cluster` names, except this one. */

@@ -2,14 +2,10 @@ import { hexId, type IdentityReport } from '@kontiki/cluster';
 import { type HttpHandler, onlyGet, type Routes, textResponse } from '@kontiki/daemon/http';
 import { IDENTITY_HEADER } from '@kontiki/rafthttp';
 import type { Parts } from '../member-parts.js';
+import { identityReportOf } from '../recovery/acquire-identity.js';
 
 /** etcd and releases up to 0.3.0 respond with 404. */
 export const IDENTITY_PATH = '/members/identity';
-
-export function identityReportOf({ consensus, membership }: Parts<'consensus' | 'membership'>): IdentityReport {
-  const { id: memberId, leader, term, applied } = consensus.raft();
-  return { identity: membership.identity, memberId, leader, term, applied };
-}
 
 export function identityHandler(member: Parts<'consensus' | 'membership'>): HttpHandler {
   return onlyGet(() => {

@@ -43,7 +43,8 @@ export function openGateWhenReady(
       hasStorageTrouble: trouble.kinds.some((kind) => kind !== 'low_memory'),
       mustEnableAuth: awaitsAuth && !auth.enabled,
       mayBeWiped: !gate.isFinal && peerGuard.mayBeWiped,
-      hasSurvivor: !gate.isFinal && (peerGuard.survivor !== undefined || peerGuard.meetsRestoredVoter),
+      hasSurvivor:
+        !gate.isFinal && (peerGuard.survivor !== undefined || peerGuard.meetsRestoredVoter || peerGuard.meetsSuccessor),
       hasRival: peerGuard.loneRestore?.hasRival === true,
       isLeader: consensus.isLeader,
       isOutOfService: consensus.isOutOfService,

@@ -14,7 +14,7 @@ import { ensureAuthEnabled } from '../member/initial-root.js';
 import { type LocalMember, openLocalMember } from '../member/local-member.js';
 import { recordOptionMetrics, registerMemberGauges } from '../member/metrics-wiring.js';
 import type { MemberParts } from '../member-parts.js';
-import { warnOfContradictions } from '../membership/check-settings.js';
+import { hasOtherPeerUrls, warnOfContradictions } from '../membership/check-settings.js';
 import { publishMember, republishLostAttributes } from '../membership/publish-member.js';
 import { logAuthentication, logMembers } from '../observability/events.js';
 import { routesForOwnCluster } from '../peers/identity.js';
@@ -144,7 +144,11 @@ async function publish(
   member: LocalMember,
 ): Promise<void> {
   const publishing = new AbortController();
-  onStop(async () => publishing.abort());
+  let adopting: Promise<void> | undefined;
+  onStop(async () => {
+    publishing.abort();
+    await adopting;
+  });
   member.failed.catch(() => publishing.abort());
   const { membership, consensus, peerGuard } = member;
   const unpublished = membership.list().filter(({ clientUrls }) => clientUrls.length === 0);
@@ -155,13 +159,21 @@ async function publish(
     membership,
     name: options.member.name,
     clientUrls: options.advertise.clientUrls,
-    propose: (name, clientUrls) => consensus.publish(name, clientUrls),
+    async propose(name, clientUrls) {
+      // Only new members use the peer URLs of an only member, and a wrong one would cost the quorum when they are added.
+      const [only, other] = membership.list();
+      if (other === undefined && hasOtherPeerUrls(options, only!))
+        await member.members.update(only!.id, options.advertise.peerUrls);
+      await consensus.publish(name, clientUrls);
+    },
     clock,
     random,
     logger: logger.named('server'),
     signal: publishing.signal,
   });
   if (publishing.signal.aborted) await new Promise(() => {});
+  // Without this record, the next start only makes leases longer.
+  adopting = member.directory.adopt().catch(() => {});
   void republishLostAttributes({
     membership,
     unpublished,

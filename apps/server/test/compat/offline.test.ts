@@ -121,7 +121,7 @@ describe.skipIf(missingUtl)('offline commands and a real etcd', () => {
       const bumped = ['--bump-revision=1000000000', '--mark-compacted'];
       const printed = await runEtcdutl(['snapshot', 'restore', file, `--data-dir=${theirs}`, ...bumped]);
       expect(printed).toMatchObject({ code: 0 });
-      await restoreSnapshot({ file, dataDirectory: ours });
+      await restoreSnapshot({ file, dataDirectory: ours, bumpRevision: 1_000_000_000 });
       await compareWithUtl(join(ours, 'member/snap/db'));
       const revision = hash.hashRevision + 1_000_000_000;
       const etcd = await start('etcd', ours);

@@ -84,7 +84,13 @@ it('it refuses clients while the members of its flags run, also after a kill, an
   await others[0]!.kill();
   await first.ready();
   await first.kill();
-  await startAll([...others, first]);
+  await startAll([first]);
+  for (const server of others) server.launch();
+  for (const server of others) await expectRefusal(server, 'identity_conflict');
+  expect(await valueAt(first)).toBe('restored\n');
+  await first.kill();
+  await others[0]!.ready();
+  await startAll([first]);
   expect([await valueAt(first), await valueAt(others[0]!)]).toEqual(['restored\n', 'current\n']);
 });
 

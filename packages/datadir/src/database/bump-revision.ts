@@ -11,7 +11,8 @@ import { MetaTable } from '../tables/meta.js';
 /** What members that are restored apart add to the revision. It is fixed, so that they agree. */
 export const DEFAULT_REVISION_BUMP = 1_000_000_000;
 
-const CLOCK_EPOCH_MS = Date.UTC(2027, 0);
+/** The start of 2027. */
+const CLOCK_EPOCH_MS = 1_798_761_600_000;
 /** More than a cluster writes. */
 const REVISIONS_PER_MS = 100;
 /** Clients in Lua print 14 digits. The clock gets there in 2058. */

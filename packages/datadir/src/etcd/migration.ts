@@ -2,6 +2,7 @@ import { type Member, storageVersionOf } from '@kontiki/cluster';
 import type { Backend } from '@kontiki/mvcc';
 import { decodeChange, stepsOf } from '@kontiki/raft/internal';
 import type { Clock, FileSystem, Logger } from '@kontiki/std';
+import { bumpRevision, raisedRevision } from '../database/bump-revision.js';
 import { DataDirError, type DataDirPaths, isFile } from '../layout/data-dir.js';
 import { isDatabaseName } from '../layout/database-dirs.js';
 import { hasEtcdDatabase } from '../layout/etcd-database.js';
@@ -23,6 +24,7 @@ import type { EtcdDatabase } from './read-database.js';
 import { checkPages, isRemovedMember, openForConversion, openLoneDatabase } from './read-directory.js';
 import { correctMembers, type EtcdMembers, readMembers } from './read-members.js';
 import { hasReplacedDatabase, openReplacedDatabase } from './replaced-database.js';
+import { areRevisionsKept, RestoredRevision } from './restored-revision.js';
 import { v2DataError } from './v2-data.js';
 import { commandsToGoBack, commandsToReplace, quoted } from './way-back.js';
 
@@ -40,6 +42,8 @@ export interface EtcdMigrationOptions {
   readonly allowMissingLog?: boolean;
   /** A directory with data of the v2 API is converted without that data. By default it is refused. */
   readonly discardsV2Data?: boolean | undefined;
+  /** What to add to the revision of a member that another tool has restored alone. Default: see `raisedRevision`. */
+  readonly bumpAmount?: number | undefined;
 }
 
 /** What is converted. */
@@ -166,7 +170,10 @@ async function convert(source: Source, dataDir: DataDirPaths, options: EtcdMigra
   try {
     await fileSystem.makeDirectory(snap.converted);
     const origin = log !== undefined && isRestored(log) ? new OriginChecksum() : undefined;
-    const applied = await convertDatabase(source, `${snap.converted}/${NAMES.database}`, origin, options);
+    const isAlone = origin !== undefined && source.membership.members.length === 1;
+    const mayRaise = isAlone && options.bumpAmount !== 0 && !(await areRevisionsKept(fileSystem, dataDir.snap));
+    const restored = mayRaise ? new RestoredRevision() : undefined;
+    const applied = await convertDatabase(source, `${snap.converted}/${NAMES.database}`, { origin, restored }, options);
     if (origin !== undefined) await writeOrigin(fileSystem, snap.converted, String(origin));
     if (log !== undefined) {
       // etcd may have applied entries whose commit index it had not stored yet.
@@ -193,12 +200,18 @@ async function convert(source: Source, dataDir: DataDirPaths, options: EtcdMigra
 async function convertDatabase(
   { database, membership }: Source,
   path: string,
-  origin: OriginChecksum | undefined,
-  { openBackend }: EtcdMigrationOptions,
+  {
+    origin,
+    restored,
+  }: { readonly origin: OriginChecksum | undefined; readonly restored: RestoredRevision | undefined },
+  { openBackend, bumpAmount, clock, logger }: EtcdMigrationOptions,
 ): Promise<number> {
   const backend = await openBackend(path);
   try {
-    const loading = loadSnapshotFile(database.reader, backend, (table, records) => origin?.add(table, records));
+    const loading = loadSnapshotFile(database.reader, backend, (table, records) => {
+      origin?.add(table, records);
+      restored?.add(table, records);
+    });
     // The check comes last, when it has little left to read. Its error replaces others, since it has the remedy.
     await loading.finally(() => checkPages(database));
     const meta = new MetaTable(backend);
@@ -206,6 +219,19 @@ async function convertDatabase(
     if (membership.members.length > 0) meta.saveConfState(membership.confState);
     const { clusterVersion } = await new MembersTable(backend).load();
     if (meta.storageVersion() === undefined) meta.saveStorageVersion(storageVersionOf(clusterVersion));
+    const latest = restored?.unraised(backend);
+    if (latest !== undefined) {
+      const revision = bumpAmount === undefined ? raisedRevision(latest, clock.now()) : latest + bumpAmount;
+      await bumpRevision(backend, revision);
+      logger.warn(
+        'raised the revision of the restored data and dropped its history, so that watchers read their keys again',
+        {
+          'latest-revision': latest,
+          'new-latest-revision': revision,
+          note: 'to keep both, restore again, and start with --force-new-cluster-bump-amount=0',
+        },
+      );
+    }
     await backend.commit({ sync: true });
     return meta.applied().index;
   } finally {

@@ -18,6 +18,8 @@ export interface ForceRecord {
 
 export interface PendingBump {
   readonly amount: number;
+  /** The operator has named no amount, so `raisedRevision` decides. Release 0.7.0 ignores this, and adds `amount`. */
+  readonly isDefault?: true;
   /** The new revision. It is known once the log is applied, and recorded before the database gets it. */
   readonly revision?: number;
 }

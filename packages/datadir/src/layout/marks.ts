@@ -4,11 +4,12 @@
  *
  *   corrupt       The database is corrupt. The member runs, but does not serve it until it is sound again.
  *   refused.txt   The data contradicts that of the cluster. The member does not start, and never removes the mark.
+ *   removed.txt   A member of its own cluster has told it of its removal. It starts only to join again, or by a force.
+ *   exported.txt  etcd may have gone on with its data. The member does not start, and never removes the mark.
  */
 import type { FileSystem } from '@kontiki/std';
 
 export const CORRUPT = 'corrupt';
-const REFUSED = 'refused.txt';
 const MAX_REASON_BYTES = 4096;
 
 /** @param directory  `member/snap` @returns the reason; `undefined` if there is no mark */
@@ -28,7 +29,7 @@ export async function setCorruptionMark(
 }
 
 export function refusalMarkIn(directory: string): string {
-  return `${directory}/${REFUSED}`;
+  return markIn(directory, 'refused');
 }
 
 /** @returns the reason; `undefined` if there is no mark */
@@ -39,6 +40,30 @@ export function readRefusalMark(fileSystem: FileSystem, directory: string): Prom
 /** Sets the mark durably, unless it is set. */
 export function setRefusalMark(fileSystem: FileSystem, directory: string, reason: string): Promise<void> {
   return writeMark(fileSystem, directory, refusalMarkIn(directory), reason);
+}
+
+/** The marks that keep a member from running. */
+export type StartMark = 'refused' | 'removed' | 'exported';
+
+export function markIn(directory: string, mark: StartMark): string {
+  return `${directory}/${mark}.txt`;
+}
+
+/** Sets the mark durably, unless it is set. */
+export function setRemovalMark(fileSystem: FileSystem, directory: string): Promise<void> {
+  return writeMark(fileSystem, directory, markIn(directory, 'removed'), 'this member was removed from its cluster');
+}
+
+/** Sets the mark durably, unless it is set. @param target  the directory of etcd */
+export function setExportMark(fileSystem: FileSystem, directory: string, target: string): Promise<void> {
+  return writeMark(fileSystem, directory, markIn(directory, 'exported'), `this member was exported to ${target}`);
+}
+
+/** Removes the mark durably, if it is set. */
+export async function removeMark(fileSystem: FileSystem, directory: string, mark: StartMark): Promise<void> {
+  if (!(await fileSystem.exists(markIn(directory, mark)))) return;
+  await fileSystem.remove(markIn(directory, mark));
+  await fileSystem.syncDirectory(directory);
 }
 
 /** @param defaultReason  for a mark whose text was lost in a crash */

@@ -9,13 +9,15 @@ import {
 import type { Backend, BackendContent, Records } from '@kontiki/mvcc';
 import { decodeRevision, HISTORY_TABLE, readMarks } from '@kontiki/mvcc/internal';
 import { type Entry, NO_NODE } from '@kontiki/raft';
-import { toLatin1 } from '@kontiki/std';
+import { messageOf, toLatin1 } from '@kontiki/std';
 import { OfflineError } from '../errors.js';
 import { SMALL_TABLES, SmallTables } from '../etcd/small-tables.js';
 import { writeDatabase } from '../etcd/write-database.js';
 import { checkVacant, writeDirectory } from '../etcd/write-directory.js';
 import { writeLog } from '../etcd/write-log.js';
 import { writeSnapshotFile } from '../etcd/write-snapshot-file.js';
+import { dataDirPaths } from '../layout/data-dir.js';
+import { markIn, removeMark, setExportMark } from '../layout/marks.js';
 import { decodeRequest } from '../log/request.js';
 import { type CommandOptions, Meter } from '../progress.js';
 import { snapshotBuckets } from '../snapshot/snapshot-file.js';
@@ -27,7 +29,7 @@ import { type StoppedMember, withStoppedMember } from './stopped-member.js';
 import { readStorageVersion, writeStorageVersion } from './storage-version.js';
 
 export interface ExportOptions extends CommandOptions {
-  /** Data directory of a stopped Kontiki. Its contents stay as they are. */
+  /** Data directory of a stopped Kontiki. Its data stays as it is, but no member starts on it afterwards. */
   readonly from: string;
   /** Where its log is, when it was started with `--wal-dir`. */
   readonly fromWalDirectory?: string;
@@ -55,7 +57,7 @@ const VERSIONS: Readonly<Record<string, MinorVersion>> = {
 
 /**
  * Writes the data of a stopped Kontiki member as a data directory of etcd: the same member and cluster, keys, revisions, leases and
- * users. It appears complete or not at all. Only one of the two may be started afterwards: they are the same member.
+ * users. It appears complete or not at all. Both directories are the same member, so the old one is marked, and refuses to start.
  * @throws OfflineError `OFFLINE_NOT_FOUND`, `OFFLINE_EXISTS`, `OFFLINE_IN_USE`, `OFFLINE_CORRUPT`, `OFFLINE_VERSION`
  */
 export async function exportEtcdDirectory(options: ExportOptions): Promise<ExportResult> {
@@ -98,6 +100,8 @@ async function exportMember(
   checkEntries(entries, version);
   const { metadata, hardState } = log;
   let revision = 1;
+  const source = dataDirPaths(options.from, options.fromWalDirectory).snap;
+  const wasExported = await fileSystem.exists(markIn(source, 'exported'));
   await writeDirectory(nodeHost, { dataDirectory: to }, async ({ snap, wal }) => {
     revision = await writeKeys(`${snap}/db`, backend, tables, options);
     await writeSnapshotFile(fileSystem, snap, snapshot, await new MembersTable(tables).load());
@@ -112,6 +116,16 @@ async function exportMember(
         commit: Math.max(hardState?.commit ?? 0, applied.index),
       },
     });
+    // Before the export appears, so that no kill leaves two directories that start.
+    await setExportMark(fileSystem, source, to).catch((error: unknown) => {
+      // A read-only or full disk must not prevent the rescue of its data.
+      options.logger?.warn(`cannot mark ${options.from} as exported, so never start a member on it`, {
+        error: messageOf(error),
+      });
+    });
+  }).catch(async (error: unknown) => {
+    if (!wasExported) await removeMark(fileSystem, source, 'exported');
+    throw error;
   });
   return { memberId: metadata.nodeId, clusterId: metadata.clusterId, revision };
 }

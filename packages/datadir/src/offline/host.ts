@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { lchown, lstat, readdir, realpath, rm, stat } from 'node:fs/promises';
 import { basename, dirname, join, resolve, sep } from 'node:path';
 import type { Sha1 } from '@kontiki/cluster';
-import { nodeFileSystem, systemResolver } from '@kontiki/std/node';
+import { nodeFileSystem, systemClock, systemResolver } from '@kontiki/std/node';
 import type { DirectoryHost } from '../etcd/write-directory.js';
 import { lockMemberDirectory } from '../layout/member-lock.js';
 import { sha1 } from '../snapshot/sha256.js';
@@ -11,6 +11,8 @@ import { sha1 } from '../snapshot/sha256.js';
 export interface Host extends DirectoryHost {
   /** Another one each time, fit for a file name. */
   uniqueName(): string;
+  /** The wall time in milliseconds. */
+  now(): number;
   readonly sha1: Sha1;
   lookup(host: string): Promise<{ readonly address: string }>;
   /**
@@ -40,6 +42,7 @@ export const nodeHost: Host = {
     return found.isSymbolicLink() || found.dev !== (await stat(dirname(path))).dev;
   },
   uniqueName: randomUUID,
+  now: systemClock.now,
   sha1,
   lookup: systemResolver.address,
   resolvePath: (path) => resolve(path),

@@ -14,8 +14,9 @@ import type { Records } from '@kontiki/mvcc';
 import { decodeRevision, encodeRevision, HISTORY_TABLE, markScheduled, readMarks } from '@kontiki/mvcc/internal';
 import { encodeChange } from '@kontiki/raft/internal';
 import { EMPTY, type File, fromLatin1, type Logger, noopLogger, toLatin1 } from '@kontiki/std';
-import { DEFAULT_REVISION_BUMP } from '../database/bump-revision.js';
+import { DEFAULT_REVISION_BUMP, raisedRevision } from '../database/bump-revision.js';
 import { OfflineError } from '../errors.js';
+import { markRevisionsKept } from '../etcd/restored-revision.js';
 import { type DatabaseContent, SmallTables } from '../etcd/small-tables.js';
 import { bucketsOf, writeDatabase } from '../etcd/write-database.js';
 import { checkVacant, writeDirectory } from '../etcd/write-directory.js';
@@ -63,7 +64,7 @@ export interface RestoreOptions extends CommandOptions {
   readonly changes?: ChangeSource;
   /**
    * Added to the latest revision, so that revisions clients saw after the snapshot do not come again. 0 keeps the revisions and the
-   * history. Default: a billion, unlike in etcdutl.
+   * history. Unlike in etcdutl, the default is a revision from the clock for a cluster of one member, and else a billion more.
    */
   readonly bumpRevision?: number;
   /** Everything up to a raised revision counts as compacted, so that watches and caches start anew. If given, it must agree with that. */
@@ -91,14 +92,22 @@ export function restoreSnapshot(options: RestoreOptions): Promise<RestoreResult>
 
 /** The same with the I/O of the caller, for tests. */
 export async function restoreOn(host: Host, options: RestoreOptions): Promise<RestoreResult> {
-  const { file, name = 'default', bumpRevision = DEFAULT_REVISION_BUMP, logger = noopLogger } = options;
-  if (!Number.isInteger(bumpRevision) || bumpRevision < 0 || bumpRevision > MAX_REVISION_BUMP) {
+  const { file, name = 'default', bumpRevision, logger = noopLogger } = options;
+  if (
+    bumpRevision !== undefined &&
+    (!Number.isInteger(bumpRevision) || bumpRevision < 0 || bumpRevision > MAX_REVISION_BUMP)
+  ) {
     throw new OfflineError('OFFLINE_OPTION', `--bump-revision must be a whole number from 0 to ${MAX_REVISION_BUMP}`);
   }
   if (options.markCompacted === (bumpRevision === 0)) {
     throw new OfflineError('OFFLINE_OPTION', '--mark-compacted required if --revision-bump > 0');
   }
   const cluster = await newClusterOf(host, name, options);
+  const isAlone = cluster.membership.members.length === 1;
+  const raise = (latest: number): number =>
+    bumpRevision === undefined && isAlone
+      ? raisedRevision(latest, host.now())
+      : latest + (bumpRevision ?? DEFAULT_REVISION_BUMP);
   const { dataDirectory = `${name}.etcd`, walDirectory = `${dataDirectory}/member/wal` } = options;
   const paths = { dataDirectory: host.resolvePath(dataDirectory), walDirectory: host.resolvePath(walDirectory) };
   const explain = (error: unknown): never => {
@@ -128,7 +137,11 @@ export async function restoreOn(host: Host, options: RestoreOptions): Promise<Re
       const { changes } = options;
       const write = (): Promise<void> =>
         database.read(options, 'write', (reader) =>
-          writeRestoredDatabase(host, `${snap}/db`, reader, cluster, { changes, bumpRevision, logger }),
+          writeRestoredDatabase(host, `${snap}/db`, reader, cluster, {
+            changes,
+            raise: bumpRevision === 0 ? undefined : raise,
+            logger,
+          }),
         );
       // Here, because it takes long: if the process is killed meanwhile, the directory shows that a restore has begun.
       if (!mustVerify) await write();
@@ -139,6 +152,7 @@ export async function restoreOn(host: Host, options: RestoreOptions): Promise<Re
       if (changes === undefined && (await hasUsers(database))) logger.warn(USERS_WARNING, { path: file });
       await writeSnapshotFile(host.fileSystem, snap, cluster.log.snapshot, cluster.membership);
       await writeLog(host.fileSystem, wal, cluster.log);
+      if (isAlone && bumpRevision === 0) await markRevisionsKept(host.fileSystem, snap);
     }).catch(explain);
   } finally {
     if (opened === undefined) await database.close();
@@ -223,7 +237,8 @@ function unwrap<T>(parsed: Parsed<T>): T {
 /** How the restored database differs from the snapshot, apart from its cluster. */
 interface DatabaseChanges {
   readonly changes: ChangeSource | undefined;
-  readonly bumpRevision: number;
+  /** Gives the new revision. `undefined` keeps the revisions and the history. */
+  readonly raise: ((latest: number) => number) | undefined;
   readonly logger: Logger;
 }
 
@@ -233,7 +248,7 @@ async function writeRestoredDatabase(
   path: string,
   reader: DatabaseContent,
   { ids, membership, log }: NewCluster,
-  { changes, bumpRevision, logger }: DatabaseChanges,
+  { changes, raise, logger }: DatabaseChanges,
 ): Promise<void> {
   const tables = await SmallTables.read(reader);
   logger.info('Trimming membership information from the backend...');
@@ -264,11 +279,11 @@ async function writeRestoredDatabase(
       return changes === undefined ? leases : addLeases(leases, changes);
     }
     if (table !== HISTORY_TABLE) return records;
-    if (changes === undefined) return bumpRevision > 0 ? bumped(records, bumpRevision, tables, logger) : records;
-    if (bumpRevision === 0) return appendChanges(records, changes, compactedRevision);
+    if (changes === undefined) return raise === undefined ? records : bumped(records, raise, tables, logger);
+    if (raise === undefined) return appendChanges(records, changes, compactedRevision);
     // The changes of a day can be many times larger than the keys. Left to the server, their compaction would leave a file above its quota.
     const scan = () => appendChanges(reader.records(fromLatin1(HISTORY_TABLE)), changes, compactedRevision);
-    return bumped(currentVersions(scan), bumpRevision, tables, logger, Math.max(1, compactedRevision));
+    return bumped(currentVersions(scan), raise, tables, logger, Math.max(1, compactedRevision));
   };
   await writeDatabase(
     fileSystem,
@@ -281,7 +296,7 @@ async function writeRestoredDatabase(
 /** Appends an empty version with the new latest revision, and schedules the compaction of that revision. */
 async function* bumped(
   history: RecordChunks,
-  amount: number,
+  raise: (latest: number) => number,
   tables: SmallTables,
   logger: Logger,
   /** The revision of the store if it has no later row. etcdutl takes 0. */
@@ -292,10 +307,10 @@ async function* bumped(
     latest = Math.max(latest, decodeRevision(records.at(-1)![0]).main);
     yield records;
   }
-  const revision = latest + amount;
+  const revision = raise(latest);
   logger.info('bumping latest revision', {
     'latest-revision': latest,
-    'bump-amount': amount,
+    'bump-amount': revision - latest,
     'new-latest-revision': revision,
   });
   yield [[encodeRevision(revision, 0, false), EMPTY]];

@@ -199,7 +199,7 @@ it('a file of another user is not taken for damage', async () => {
 
 it('format 1 is checked as it is', async () => {
   const result = await verifyFiles(await diskWith(asFormat1(early!)), dataDirPaths('/data', undefined), {});
-  expect(result).toMatchObject({ format: 'kontiki', findings: [], files: early!.size - 1 });
+  expect(result).toMatchObject({ format: 'kontiki', findings: [], files: early!.size - 2 });
 });
 
 it('format 1 stays if --wal-dir is wrong', async () => {

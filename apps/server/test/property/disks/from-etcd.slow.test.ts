@@ -195,7 +195,7 @@ describe('a database without a log', () => {
     const disk = withChecksum();
     disk.alter('/data/member/snap/corrupt', () => new Uint8Array(0));
     await startAndStop(disk, forced);
-    expect(await disk.list('/data/member/snap')).toEqual(['etcd', 'forced.json', 'kontiki-db']);
+    expect(await disk.list('/data/member/snap')).toEqual(['etcd', 'forced.json', 'kontiki-db', 'kontiki-place']);
   });
 
   it('is refused if its checksum is wrong', async () => {
@@ -224,7 +224,7 @@ it('the database of a snapshot is named kontiki-db again when the member stops',
   await startAndStop(disk, OPTIONS);
   await disk.rename('/data/member/snap/kontiki-db', '/data/member/snap/kontiki-db-0000000000000000');
   await startAndStop(disk, OPTIONS);
-  expect(await disk.list('/data/member/snap')).toEqual(['etcd', 'kontiki-db']);
+  expect(await disk.list('/data/member/snap')).toEqual(['etcd', 'kontiki-db', 'kontiki-place']);
   await expectAllData(disk, OPTIONS);
 });
 

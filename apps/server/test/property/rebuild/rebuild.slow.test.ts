@@ -148,7 +148,7 @@ it.each([
     await pass(10_000);
     expect(cluster.roles).toEqual(rejoins ? ['m1', 'm2', 'm3'] : ['', 'm1', 'm2']);
     expect(m3.exit instanceof MemberRemovedError).toBe(!rejoins);
-    expect(m3.disk.paths().some((path) => path.includes('removed'))).toBe(rejoins);
+    expect(m3.disk.paths().some((path) => path.includes('removed') && !path.endsWith('/removed.txt'))).toBe(rejoins);
   },
 );
 

@@ -176,7 +176,7 @@ export const clusteringFlags: FlagTable<ClusteringFlags> = {
     type.integer(0, 10 ** 15),
     '1000000000',
     'Kontiki',
-    'What --force-new-cluster adds to the revision, which it then compacts; 0 keeps the revisions and the history. If this flag is not set, nothing is added for a member that has its log and was one of at most two voters',
+    'What --force-new-cluster adds to the revision, which it then compacts, and so does the first start of a single member that etcdutl has restored; 0 keeps the revisions and the history. If this flag is not set, the new revision follows the clock, and a force adds nothing for a member that has its log and was one of at most two voters',
   ),
   'v2-deprecation': flag(
     'Clustering',

@@ -6,10 +6,9 @@ import {
   type ReplacementPorts,
   removalOf,
 } from '@kontiki/cluster';
-import { type DataDirPaths, MemberRemovedError, recordRejoin } from '@kontiki/datadir';
+import { type DataDirPaths, MemberRemovedError, markIn, recordRejoin, setRemovalMark } from '@kontiki/datadir';
 import type { RejoinReadiness } from '../membership/rebuilds.js';
-import type { MemberStorage } from './open-storage.js';
-import type { StartContext } from './start-context.js';
+import type { MemberFiles, RecoveryContext } from './context.js';
 
 const REQUEST_MS = 2000;
 /** Time between two questions of a member that knows no other one. */
@@ -19,8 +18,8 @@ const RESERVE_BYTES = 64 * 2 ** 20;
 
 /** Peer URLs of the other members. One that has not applied their entries yet only has those of its flags. */
 function othersOf(
-  { options }: StartContext,
-  { memberId, knownMembers }: MemberStorage,
+  { options }: RecoveryContext,
+  { memberId, knownMembers }: MemberFiles,
   membership: Membership,
 ): readonly (readonly string[])[] {
   const members = new Map([...knownMembers, ...membership.list()].map(({ id, peerUrls }) => [id, peerUrls]));
@@ -33,8 +32,8 @@ function othersOf(
 
 /** Asks the other members once. False if none that responds knows of a removal. */
 export async function isRemovedByOthers(
-  context: StartContext,
-  storage: MemberStorage,
+  context: RecoveryContext,
+  storage: MemberFiles,
   membership: Membership,
 ): Promise<boolean> {
   const { remote } = context.dependencies;
@@ -51,8 +50,8 @@ export async function isRemovedByOthers(
  * applied its own addition may know no peer, and nobody dials a removed member. So it asks, until it has that entry.
  */
 export function inquireAboutRemoval(
-  context: StartContext,
-  storage: MemberStorage,
+  context: RecoveryContext,
+  storage: MemberFiles,
   membership: Membership,
   removed: () => void,
 ): void {
@@ -80,17 +79,19 @@ export function inquireAboutRemoval(
 /**
  * Finds out what becomes of this member after its removal. If it is to join again, that is recorded in its directory,
  * and the next start does it.
+ * @param isProven  whether a member with this one's identity has said so. That is recorded too, unless it joins again
  * @returns the error with which the member stops
  */
 export async function removalError(
-  context: StartContext,
-  storage: MemberStorage,
+  context: RecoveryContext,
+  storage: MemberFiles,
   membership: Membership,
+  isProven: () => boolean = () => false,
 ): Promise<MemberRemovedError> {
   const { options, dependencies, onStop } = context;
   const { memberId, clusterId, dataDir } = storage;
   const { rejoins } = options.clustering;
-  if (rejoins === false || context.trouble.has('files_lost')) return new MemberRemovedError();
+  if (context.trouble.has('files_lost')) return new MemberRemovedError();
   const { clock, remote, fileSystem } = dependencies;
   const stopping = new AbortController();
   const ports: ReplacementPorts = {
@@ -108,12 +109,19 @@ export async function removalError(
     stopping.abort();
     await recording?.catch(() => {});
   });
-  let peerUrls = await awaitRebuild(removalOf(membership, memberId), ports);
+  let peerUrls = rejoins === false ? undefined : await awaitRebuild(removalOf(membership, memberId), ports);
   if (peerUrls === undefined && rejoins === true && (await isAddedAnew(options.advertise.peerUrls, ports))) {
     peerUrls = options.advertise.peerUrls;
   }
-  if (peerUrls === undefined) return new MemberRemovedError();
+  if (peerUrls === undefined && !isProven()) return new MemberRemovedError();
   stopping.signal.throwIfAborted();
+  if (peerUrls === undefined) {
+    // On a full disk, it must still exit as a removed member.
+    recording = setRemovalMark(fileSystem, dataDir.snap).catch(() => {});
+    await recording;
+    const undo = `If another member was forced by mistake, stop that one for good, and delete ${markIn(dataDir.snap, 'removed')}`;
+    return new MemberRemovedError(false, undo);
+  }
   const rejoin = { clusterId, removedId: memberId, peerUrls, others: ports.others };
   recording = recordRejoin(fileSystem, dataDir, rejoin, clock.now());
   await recording;
@@ -122,7 +130,7 @@ export async function removalError(
 
 /** @param sizeBytes  of the database that this member would receive */
 export async function rejoinReadiness(
-  { options, trouble, dependencies: { fileSystem } }: StartContext,
+  { options, trouble, dependencies: { fileSystem } }: RecoveryContext,
   { snap, wal }: DataDirPaths,
   sizeBytes: number,
 ): Promise<RejoinReadiness> {

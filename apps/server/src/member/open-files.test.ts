@@ -12,7 +12,7 @@ import { noopLogger, toLatin1 } from '@kontiki/std';
 import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
 import { expect, it } from 'vitest';
 import type { MemberDependencies } from './dependencies.js';
-import { openDatabase } from './recovery.js';
+import { openDatabase } from './open-files.js';
 
 const SNAP = '/data/member/snap';
 const OLD = `${SNAP}/kontiki-db`;

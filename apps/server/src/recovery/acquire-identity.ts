@@ -1,21 +1,33 @@
-import { createIdentity, type IdentityReport, identityToPropose, UNKNOWN_ORIGIN } from '@kontiki/cluster';
+import {
+  createIdentity,
+  type IdentityReport,
+  identityToPropose,
+  type Membership,
+  UNKNOWN_ORIGIN,
+} from '@kontiki/cluster';
 import { NO_NODE } from '@kontiki/raft';
 import { messageOf } from '@kontiki/std';
-import type { Parts } from '../member-parts.js';
-import { identityReportOf } from '../peers/identity.js';
-import type { StartContext } from './start-context.js';
+import type { Consensus } from '../consensus/consensus.js';
+import type { RecoveryContext } from './context.js';
 
 const INTERVAL_MS = 2000;
 const REQUEST_TIMEOUT_MS = 2000;
+
+interface Identified {
+  readonly consensus: Consensus;
+  readonly membership: Membership;
+}
+
+export function identityReportOf({ consensus, membership }: Identified): IdentityReport {
+  const { id: memberId, leader, term, applied } = consensus.raft();
+  return { identity: membership.identity, memberId, leader, term, applied };
+}
 
 /**
  * Gets the cluster's identity whenever this member lacks it: after an upgrade, a move from etcd, or a snapshot from a
  * leader that has none. See docs/decisions/0036-cluster-identity.md.
  */
-export function acquireIdentity(
-  { options, dependencies, onStop }: StartContext,
-  member: Parts<'consensus' | 'membership'>,
-): void {
+export function acquireIdentity({ options, dependencies, onStop }: RecoveryContext, member: Identified): void {
   const { clock, random, remote } = dependencies;
   const { consensus, membership } = member;
   const { memberId } = consensus;

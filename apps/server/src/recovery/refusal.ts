@@ -3,17 +3,17 @@
  * proof comes from other members and need not come again, so after a restart the member could serve that data.
  */
 import { hexId, type Membership } from '@kontiki/cluster';
-import { DataDirError, refusalMarkIn, setRefusalMark } from '@kontiki/datadir';
+import { DataDirError, readRefusalMark, refusalMarkIn, setRefusalMark } from '@kontiki/datadir';
 import { RaftError } from '@kontiki/raft';
 import { messageOf } from '@kontiki/std';
-import type { MemberStorage } from './open-storage.js';
+import type { MemberFiles, RecoveryContext } from './context.js';
 import { isRemovedByOthers, removalError } from './removal.js';
-import type { StartContext } from './start-context.js';
+import type { Started } from './start.js';
 
 /** Records the finding durably. @returns the error with which the member stops */
 export async function recordRefusal(
-  { dependencies, onStop }: StartContext,
-  storage: MemberStorage,
+  { dependencies, onStop }: RecoveryContext,
+  storage: MemberFiles,
   finding: string,
 ): Promise<Error> {
   const recording = setRefusalMark(dependencies.fileSystem, storage.dataDir.snap, finding).then(
@@ -30,19 +30,20 @@ export async function recordRefusal(
 
 /**
  * Must be called before raft starts.
- * @throws RaftError LOG_LOST if a refusal is recorded; MemberRemovedError if the operator has removed or rebuilt the member since
+ * @throws RaftError LOG_LOST if a refusal is recorded; MemberRemovedError if a removal is, or if the operator has removed or rebuilt the member since
  */
-export async function checkNotRefused(
-  context: StartContext,
-  storage: MemberStorage,
+export async function checkNotStopped(
+  context: RecoveryContext,
+  storage: MemberFiles & Pick<Started, 'stoppedBy'>,
   membership: Membership,
 ): Promise<void> {
-  if (storage.refusal === undefined) return;
+  if (storage.stoppedBy === undefined) return;
+  if (storage.stoppedBy === 'removed') throw await removalError(context, storage, membership, () => true);
   if (await isRemovedByOthers(context, storage, membership)) throw await removalError(context, storage, membership);
-  throw refusalError(storage, storage.refusal);
+  throw refusalError(storage, (await readRefusalMark(context.dependencies.fileSystem, storage.dataDir.snap))!);
 }
 
-function refusalError({ memberId, dataDir }: MemberStorage, finding: string): RaftError {
+function refusalError({ memberId, dataDir }: MemberFiles, finding: string): RaftError {
   const id = hexId(memberId);
   const directories = dataDir.isWalSeparate ? 'data and WAL directories' : 'data directory';
   return new RaftError(

@@ -1,7 +1,6 @@
 import { isRestoredOrigin, type Membership } from '@kontiki/cluster';
 import { otherNamedMembers } from '../membership/check-settings.js';
-import type { MemberStorage } from './open-storage.js';
-import type { StartContext } from './start-context.js';
+import type { MemberFiles, RecoveryContext } from './context.js';
 
 /** A member that was restored alone listens for at least twice as long before it serves. */
 const INTERVAL_MS = 1000;
@@ -12,8 +11,8 @@ const REQUEST_MS = 2000;
  * may be restored alone next, and cannot find this one by themselves: kubeadm's flags name only the earlier machines.
  */
 export function announceLoneRestore(
-  { options, dependencies: { clock, remote }, onStop }: StartContext,
-  { memberId, origin }: MemberStorage,
+  { options, dependencies: { clock, remote }, onStop }: RecoveryContext,
+  { memberId, origin }: MemberFiles,
   membership: Membership,
 ): void {
   const named = otherNamedMembers(options);

@@ -10,6 +10,7 @@ import {
   type PeerProfile,
   type PeerRole,
   type PeerVerdict,
+  servesRestoredAlone,
 } from '@kontiki/cluster';
 import type { Message } from '@kontiki/raft';
 import type { PeerAdmission } from '@kontiki/rafthttp';
@@ -52,6 +53,7 @@ export class PeerGuard implements PeerAdmission {
   readonly #admitted = new Map<bigint, PeerProfile>();
   readonly #conflictListeners: (() => void)[] = [];
   #restoredVoterSeenMs: number = Number.NEGATIVE_INFINITY;
+  #successor: { readonly id: bigint; readonly seenMs: number } | undefined;
 
   constructor(options: PeerGuardOptions) {
     this.#options = options;
@@ -80,6 +82,15 @@ export class PeerGuard implements PeerAdmission {
     return this.#options.clock.monotonic() - this.#restoredVoterSeenMs < MAX_AGE_MS && this.mayBeWiped;
   }
 
+  /** Whether a member that was restored alone has recently been seen to serve at the address of a voter. */
+  get meetsSuccessor(): boolean {
+    const { clock, membership } = this.#options;
+    const { id, seenMs } = this.#successor ?? { id: 0n, seenMs: Number.NEGATIVE_INFINITY };
+    // A member that joins meets its peers before it has their entries.
+    const voters = clock.monotonic() - seenMs < MAX_AGE_MS ? membership.voters() : [];
+    return voters.length > 1 && voters.some((voter) => voter.id === id);
+  }
+
   get loneRestore(): LoneRestore | undefined {
     return this.#options.loneRestore;
   }
@@ -103,6 +114,7 @@ export class PeerGuard implements PeerAdmission {
     this.checkForeignRequest(peer, urls);
     if (this.expectsNoPeers) return 'origin';
     if (mismatch !== undefined) this.#noteIfRestoredVoter(peer);
+    if (mismatch !== undefined) this.#noteIfSuccessor(peer);
     if (mismatch !== undefined) this.#admitted.delete(peer.id);
     else if (membership.member(peer.id) !== undefined) this.#admitted.set(peer.id, peer);
     if (mismatch !== 'identity') return mismatch;
@@ -123,6 +135,7 @@ export class PeerGuard implements PeerAdmission {
     const { membership, hasInitialVoters } = this.#options;
     const hasNeverJoined = membership.member(peer.id)?.clientUrls.length === 0;
     if (peer.cofounders?.length === 1 && hasNeverJoined && hasInitialVoters()) this.#noteIfRestoredVoter(peer);
+    this.#noteIfSuccessor(peer);
   }
 
   /** For a message that cannot be meant for this member, and that raft does not get. */
@@ -148,6 +161,12 @@ export class PeerGuard implements PeerAdmission {
     const { membership, clock } = this.#options;
     if (!isRestoredOrigin(origin) || membership.member(id)?.isLearner !== false) return;
     this.#restoredVoterSeenMs = clock.monotonic();
+    for (const listener of this.#conflictListeners) listener();
+  }
+
+  #noteIfSuccessor(peer: PeerProfile): void {
+    if (!servesRestoredAlone(peer)) return;
+    this.#successor = { id: peer.id, seenMs: this.#options.clock.monotonic() };
     for (const listener of this.#conflictListeners) listener();
   }
 

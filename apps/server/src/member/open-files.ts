@@ -33,9 +33,10 @@ import {
   upgradeFormat,
 } from '@kontiki/datadir';
 import type { ServerOptions } from '../config/options.js';
+import type { ForcedStart } from '../recovery/forced-start.js';
+import { prepareNewMember } from '../recovery/start.js';
 import { removeStaleSnapshots } from '../storage/snapshots.js';
 import type { MemberDependencies } from './dependencies.js';
-import type { ForcedStart } from './forced-start.js';
 import { trialLoad } from './trial-load.js';
 
 /** Timeout of the request for the member list of an existing cluster. */
@@ -58,7 +59,7 @@ export async function openStorage(
   options: ServerOptions,
   world: MemberDependencies,
   dataDir: DataDir,
-  force: Pick<ForcedStart, 'isFirst' | 'recordMissingLog'>,
+  force: ForcedStart,
   fail: (error: unknown) => void,
 ): Promise<OpenedStorage> {
   const rejoin = await resumeRejoin(world.fileSystem, dataDir);
@@ -90,7 +91,7 @@ export async function openStorage(
       beforeChange: () => force.recordMissingLog(),
     });
   }
-  const { databases, alignLog, ...log } = await openLog(options, world, dataDir, rejoin, fail);
+  const { databases, alignLog, ...log } = await openLog(options, world, dataDir, { rejoin, force }, fail);
   let opened: Pick<OpenedStorage, 'backend' | 'path'> | undefined;
   try {
     if (rejoin !== undefined) await endRejoin(world.fileSystem, dataDir);
@@ -137,7 +138,7 @@ async function openLog(
   options: ServerOptions,
   world: MemberDependencies,
   dataDir: DataDir,
-  rejoin: Rejoin | undefined,
+  { rejoin, force }: { readonly rejoin: Rejoin | undefined; readonly force: ForcedStart },
   fail: (error: unknown) => void,
 ): Promise<OpenedLog & FoundMember> {
   let known: readonly KnownMember[] = [];
@@ -155,6 +156,7 @@ async function openLog(
         await checkNoLeftover(world.fileSystem, dataDir);
         await checkNoConflict(options, world);
       }
+      await prepareNewMember(world.fileSystem, dataDir, force, initial.members.length > 0);
       known = initial.known;
       return { memberId: initial.memberId, clusterId: initial.clusterId, members: initial.members };
     },
