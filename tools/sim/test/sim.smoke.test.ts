@@ -12,3 +12,8 @@ it.each([
   expect(result.violation, timelineOf(result)).toBeUndefined();
   expect(result.counts.map(([label]) => label)).toEqual(expect.arrayContaining(labels));
 });
+
+it.each([5, 6, 9, 16])('an operator who recovers in a random order breaks no rule: seed %i', async (seed) => {
+  const result = await runSeed({ world: 'recoveries', seed, wantsNotes: true });
+  expect(result.violation, timelineOf(result)).toBeUndefined();
+});

@@ -2,7 +2,7 @@ import type { Note } from '../world/run.js';
 import type { Plan } from '../world/scenario.js';
 import type { Rule } from '../world/violation.js';
 
-export const WORLDS = ['cluster', 'raft-node', 'lost-history', 'old-machines'] as const;
+export const WORLDS = ['cluster', 'raft-node', 'lost-history', 'old-machines', 'recoveries'] as const;
 export type WorldName = (typeof WORLDS)[number];
 
 /** One history to run. */

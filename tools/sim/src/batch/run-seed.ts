@@ -2,6 +2,7 @@ import { CLUSTER } from '../scenarios/cluster.js';
 import { LOST_HISTORY } from '../scenarios/lost-history.js';
 import { OLD_MACHINES } from '../scenarios/old-machines.js';
 import { RAFT_NODE } from '../scenarios/raft-node.js';
+import { RECOVERIES } from '../scenarios/recoveries.js';
 import type { Scenario } from '../world/scenario.js';
 import { World } from '../world/world.js';
 import type { Job, Result, WorldName } from './job.js';
@@ -11,6 +12,7 @@ export const SCENARIOS: Readonly<Record<WorldName, Scenario>> = {
   'raft-node': RAFT_NODE,
   'lost-history': LOST_HISTORY,
   'old-machines': OLD_MACHINES,
+  recoveries: RECOVERIES,
 };
 
 /** Runs one history. Only one may run in a process at a time: a rejection that nobody handles is laid to it. */

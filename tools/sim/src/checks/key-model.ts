@@ -62,7 +62,7 @@ export class KeyModel {
 
   /** Starts with the present keys of a store, without their history. */
   adopt(store: Pick<KeyModel, 'revision' | 'compactedRevision'>, versions: readonly Version[]): void {
-    // Sparse, because a recovery skips a billion revisions.
+    // Sparse, because a recovery skips billions of revisions.
     this.changes.length = store.revision + 1;
     this.compactedRevision = store.compactedRevision;
     for (const version of versions) this.#add(version, undefined);

@@ -6,6 +6,7 @@ import {
   PeerClient,
   type PeerOptions,
   type ServerOptions,
+  type ServingMember,
   startServingMember,
 } from 'kontiki/internal';
 import { excessOf } from '../checks/held-bytes.js';
@@ -25,6 +26,9 @@ export const PEER_PORT = 2380;
 /** Lets a scripted test observe or replace ports. */
 export type AdaptPorts = (ports: MemberPorts) => MemberPorts;
 
+/** What follows a member through its ports. */
+export type MemberObserver = Pick<MemberChecks, 'connected' | 'runs' | 'sent' | 'logWriter' | 'stateMachine'>;
+
 /** One start of the shipped member, as `Server.start` makes it, with the simulation in place of sockets and files. */
 export class MemberProcess {
   readonly process: Process;
@@ -32,6 +36,8 @@ export class MemberProcess {
   readonly clients: GrpcListener;
   /** From the moment at which raft runs. */
   member: LocalMember | undefined;
+  /** From the moment at which it takes calls. */
+  gate: ServingMember['gate'] | undefined;
   isServing = false;
   /** Called when `member` is set. */
   onOpen: (member: LocalMember) => void = () => {};
@@ -52,7 +58,7 @@ export class MemberProcess {
   }
 
   /** Rejects with the error that ends the member. */
-  async run(options: ServerOptions, settings: Settings, checks: MemberChecks, adapt: AdaptPorts): Promise<never> {
+  async run(options: ServerOptions, settings: Settings, checks: MemberObserver, adapt: AdaptPorts): Promise<never> {
     const { process } = this;
     const { limits } = settings;
     const logger = loggerOf(process, BRANCHES);
@@ -103,6 +109,7 @@ export class MemberProcess {
     };
     // While the gate is closed, calls are refused as those of the JSON gateway are.
     this.clients.serve(rpc.server.methods);
+    this.gate = gate;
     await Promise.race([gate.opened, member.failed]);
     if (gate.state !== 'serving') {
       const serving = new Promise<void>((resolve) => gate.onChange(() => gate.state === 'serving' && resolve()));

@@ -33,7 +33,7 @@ export interface RaftHello {
 }
 
 interface Answer {
-  readonly kind: 'accepted' | 'accepted without terms' | 'removed' | 'rejected';
+  readonly kind: 'accepted' | 'accepted without terms' | 'removed' | 'rejected' | 'other cluster';
   readonly profile: PeerProfile;
 }
 
@@ -149,10 +149,15 @@ export class PeerTransport implements PeerTransportPort {
     } = socket.hello as RaftHello;
     const options = this.#options;
     const link = socket as Link;
-    const isOurs = clusterId === options.clusterId && !this.#stopping.signal.aborted;
-    if (!isOurs) return link.close();
+    if (this.#stopping.signal.aborted) return link.close();
     const answer = (kind: Answer['kind']): void => link.send({ kind, profile: options.admission.profile() });
-    const refusal = options.admission.check(profile, urls) ? 'rejected' : options.isRemoved(from) && 'removed';
+    const isOurs = clusterId === options.clusterId;
+    if (!isOurs) options.admission.checkForeignRequest?.(profile, urls);
+    const refusal = !isOurs
+      ? 'other cluster'
+      : options.admission.check(profile, urls)
+        ? 'rejected'
+        : options.isRemoved(from) && 'removed';
     if (refusal && purpose === 'messages') answer(refusal);
     if (refusal || to !== options.memberId) return link.close();
     if (offer !== undefined) return this.#track(receiveTransfer(socket, async () => this.#files?.accept(offer)));
@@ -183,7 +188,8 @@ export class PeerTransport implements PeerTransportPort {
     peer.dialled = link;
     link.onMessage = (answer) => {
       const { kind, profile } = answer as Answer;
-      if (kind === 'removed') return this.#options.onRemoved();
+      if (kind === 'removed') return this.#options.onRemoved(profile.identity);
+      if (kind === 'other cluster') return this.#options.admission.checkForeignResponse?.({ ...profile, id });
       const mismatch = this.#options.admission.check({ ...profile, id });
       if (kind === 'rejected') return;
       if (mismatch !== undefined) return link.reset();

@@ -9,6 +9,7 @@ const WORLD_OF_PREFIX: Readonly<Record<string, WorldName>> = {
   node: 'raft-node',
   history: 'lost-history',
   identity: 'old-machines',
+  recovery: 'recoveries',
 };
 
 /** A fault, as a patch of the product that is applied in memory only. */

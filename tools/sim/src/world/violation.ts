@@ -26,6 +26,13 @@ export type Rule =
   | 'bounded memory'
   | 'memory policy'
   | 'quota'
+  // Recoveries.
+  | 'no silent gap'
+  | 'no lost write'
+  | 'keeps what it has learnt'
+  | 'one side serves'
+  | 'no stop by a stranger'
+  | 'a step ends each refusal'
   // Liveness.
   | 'healthy majority'
   | 'informed watchers'

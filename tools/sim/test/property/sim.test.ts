@@ -1,7 +1,9 @@
 import { execFile } from 'node:child_process';
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { ROOT } from '../../src/batch/bundle.js';
 import { mutantNames, readMutant } from '../../src/mutants/mutant.js';
+import { EXCEPTIONS } from '../../src/recoveries/exceptions.js';
 
 const MINUTES = 60_000;
 
@@ -33,6 +35,14 @@ it('raft nodes break no rule', () => expectClean('--world raft-node --seed 1 --s
 it('a client notices a lost history', () => expectClean('--world lost-history --seed 1 --seeds 10'));
 
 it('old machines harm no re-created cluster', () => expectClean('--world old-machines --seed 1 --seeds 5'));
+
+it('recoveries break no rule', () => expectClean('--world recoveries --seed 1 --seeds 60'));
+
+it('the manual lists the exceptions to the rules of recoveries', () => {
+  const page = readFileSync(`${ROOT}/docs/reference/recovery-rules.md`, 'utf8').replaceAll('`', '');
+  const rows = page.slice(page.indexOf('## Exceptions')).matchAll(/^\| ([A-Z].+?) \|/gm);
+  expect([...rows].map(([, exception]) => exception)).toEqual(EXCEPTIONS);
+});
 
 it('a seed has one trace, whatever ran before it', () => expectClean('--seed 81 --seeds 2 --twice'));
 
