@@ -56,10 +56,10 @@ it.skipIf(etcd === undefined || earlier === undefined)(
       await cluster.waitHealthy();
     }
     await survivor!.kill();
-    await put(cluster.members[1]!, 'paid');
+    const paid = await put(cluster.members[1]!, 'paid');
     await survivor!.process.startAgain(FORCE);
     const revision = await cluster.waitSettled();
-    expect(revision).toBeLessThan(2e9);
+    expect(revision).toBe(Number(paid));
     const states = await Promise.all(
       cluster.members.map(async ({ client }) => {
         const { hash, compactRevision } = await ok(client.maintenance.hashKV({ revision }));
