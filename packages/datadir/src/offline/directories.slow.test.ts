@@ -65,6 +65,8 @@ describe('a data directory of Kontiki', () => {
     const to = join(folder, 'exported');
     const progress: Progress[] = [];
     const onProgress = (report: Progress): number => progress.push(report);
+    const mark = join(directory, 'member/snap/exported.txt');
+    expect(existsSync(mark)).toBe(false);
     const { revision } = await exportEtcdDirectory({ from: directory, to, version: '3.6', onProgress });
     expect(revision).toBe(served.hashRevision);
     expect(await hashKv({ path: to })).toEqual(served);
@@ -77,6 +79,8 @@ describe('a data directory of Kontiki', () => {
     expect(await codeOf(directory, to)).toBe('OFFLINE_EXISTS');
     expect(await codeOf(to, join(folder, 'again'))).toBe('OFFLINE_NOT_FOUND');
     expect(await codeOf(directory, join(folder, 'old'), '3.5')).toBe('OFFLINE_OPTION');
+    // The exports that failed have left the mark of the one that succeeded.
+    expect(readFileSync(mark, 'utf8')).toContain(to);
   });
 
   it('has a database that is read and restored like a snapshot, in its place or copied', async () => {
