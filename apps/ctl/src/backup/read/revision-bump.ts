@@ -1,15 +1,7 @@
-import { raisedRevision } from '@kontiki/datadir/offline';
 import { BackupError } from '../errors.js';
-import { BUMP_STEP, bumpAbove } from './bump-step.js';
+import { BUMP_STEP } from './bump-step.js';
+import { recoveryBump } from './recovery-bump.js';
 import type { RestorePoint } from './restore-point.js';
-
-/**
- * What a recovery that one machine decides adds to `revision`. The result is well beyond `highest`, the last revision that
- * is known to have been used, and follows the clock, which covers those that nothing has recorded.
- */
-export function recoveryBump(revision: number, highest: number, nowMs: number): number {
-  return Math.max(bumpAbove(revision, highest), raisedRevision(revision, nowMs) - revision);
-}
 
 /**
  * What a restore adds to the revision if no flag says so. The backup may go on between the restores of two members, and see the cluster

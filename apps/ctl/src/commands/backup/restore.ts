@@ -8,6 +8,7 @@ import { defaultBump } from '../../backup/read/revision-bump.js';
 import type { Invocation, Run } from '../../command-line/command.js';
 import type { Flags } from '../../command-line/flag.js';
 import { badArguments } from '../../process/exit.js';
+import { wallClockMs } from '../../process/wall-clock.js';
 import { checkBumpFlags } from '../offline/bump-flags.js';
 import { newMemberFlags } from '../offline/definition.js';
 import { runOffline } from '../offline/run-offline.js';
@@ -51,7 +52,7 @@ async function restoreDirectory(invocation: Invocation): Promise<void> {
   const { revision, full, snapshot, changes, notes } = point;
   const bumpRevision = flags.isSet('bump-revision')
     ? flags.number('bump-revision')
-    : defaultBump(point, isOneOfSeveral, Date.now());
+    : defaultBump(point, isOneOfSeveral, wallClockMs());
   const { dataDirectory, clusterId } = await runOffline(invocation, 'restore', (options) =>
     restoreSnapshot({
       ...options,

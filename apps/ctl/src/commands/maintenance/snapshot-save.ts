@@ -1,5 +1,5 @@
-import { existsSync } from 'node:fs';
 import { rpc } from '@kontiki/proto';
+import { isFile } from '../../backup/locations/open.js';
 import { openSnapshotTarget } from '../../backup/locations/snapshot-object.js';
 import type { Run } from '../../command-line/command.js';
 import { badArguments } from '../../process/exit.js';
@@ -38,7 +38,7 @@ export const save: Run = async (invocation) => {
   if (upload === undefined) {
     const revision = await revisionOf(session, limited);
     await writeFile(path, encode(receive(source)), log, async () => {
-      if (!existsSync(path)) return;
+      if (!(await isFile(path))) return;
       const warning = await (await loadEarlier()).keepLaterSnapshot(path, revision);
       if (warning !== undefined) host.stderr.write(`Warning: ${warning}.\n`);
     });

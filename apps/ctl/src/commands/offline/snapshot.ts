@@ -1,9 +1,10 @@
 import { type RestoreOptions, restoreSnapshot, snapshotStatus } from '@kontiki/datadir/offline';
 import { fetchSnapshot } from '../../backup/locations/snapshot-object.js';
 import { BUMP_STEP } from '../../backup/read/bump-step.js';
-import { recoveryBump } from '../../backup/read/revision-bump.js';
+import { recoveryBump } from '../../backup/read/recovery-bump.js';
 import type { Invocation, Run } from '../../command-line/command.js';
 import { badArguments, Exit, ExitCode } from '../../process/exit.js';
+import { wallClockMs } from '../../process/wall-clock.js';
 import { showHint } from '../../session/explain.js';
 import { checkBumpFlags } from './bump-flags.js';
 import { type OfflineOptions, offlinePrinter, runOffline } from './run-offline.js';
@@ -45,7 +46,7 @@ function revisionHint(member: Pick<RestoreOptions, 'initialCluster'>): string {
     return 'the revision was raised, so that watchers read their keys again. To keep the history, pass --bump-revision 0.';
   return (
     'the revision was raised, so restore all members with this tool and the same --bump-revision. If this history has ' +
-    `been recovered before, give each a larger one: --bump-revision ${recoveryBump(0, BUMP_STEP, Date.now())}.`
+    `been recovered before, give each a larger one: --bump-revision ${recoveryBump(0, BUMP_STEP, wallClockMs())}.`
   );
 }
 

@@ -2,7 +2,7 @@
  * Decides what `cluster recover` does. All members are stopped before the survivor is chosen, and the data of the others
  * is renamed only when it serves. `force-new-cluster` exists only on its machine, and only until then.
  */
-import { recoveryBump } from '../../backup/read/revision-bump.js';
+import { recoveryBump } from '../../backup/read/recovery-bump.js';
 import { planBackupOfNewHistory } from './backup.js';
 import { BEFORE_RECOVERY, REMOVED } from './data-directories.js';
 import { changedFiles } from './files.js';

@@ -2,7 +2,7 @@
  * Performs `cluster restore`: inspects the machines, restores the data on this machine, and prints and performs the plan.
  */
 
-import { recoveryBump } from '../../backup/read/revision-bump.js';
+import { recoveryBump } from '../../backup/read/recovery-bump.js';
 import { writeProgress } from '../folder/progress-files.js';
 import { createRunId, type FolderContents, readRemaining } from '../folder/wanted.js';
 import { describeMembers } from '../plan/describe.js';
