@@ -86,7 +86,7 @@ async function wipeMajority(rig: RemedyRig): Promise<void> {
     (await fetch(rig.member('m2').clientUrl + path, init)).text();
   const series = `kontiki_server_identity_conflict_keys{peer_url="${rig.member('m1').peerUrl}",side="remote"} 1`;
   await expect.poll(() => text('/metrics'), PATIENCE).toContain(series);
-  expect(await text('/v3/kv/put', { method: 'POST', body: '{"key":"YQ=="}' })).toMatch(/on purpose, stop that member/);
+  expect(await text('/v3/kv/put', { method: 'POST', body: '{"key":"YQ=="}' })).toMatch(/stop that machine/);
 }
 
 /** Reaches the quota. Revision 2 has a value that only the history keeps. */

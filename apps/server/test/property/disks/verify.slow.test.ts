@@ -28,8 +28,8 @@ beforeAll(async () => {
   }
   snapshot = await exportSnapshot(member);
   await time.until(member.stop(), 'a stop');
-  // The origin is a file without contents.
-  files = stopped.paths().filter((path) => !path.includes('origin'));
+  // The origin is a file without contents, and a member needs nothing of the file that describes its place.
+  files = stopped.paths().filter((path) => !/origin|kontiki-place/.test(path));
   // Of the zeros that a log reserves at its end, a few are enough.
   for (const path of files.filter((one) => one.endsWith('.wal'))) {
     stopped.alter(path, (bytes) => bytes.slice(0, bytes.findLastIndex((one) => one !== 0) + 600));
