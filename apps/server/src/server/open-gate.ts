@@ -38,17 +38,21 @@ export function openGateWhenReady(
     timer?.cancel();
     if (isStopped) return;
     const nowMs = clock.monotonic();
+    Object.assign(progress, change);
+    const { meetsSuccessor } = peerGuard;
+    // Without a quorum it can take no write, so operators may still read and save what the restored member lacks.
+    const rivalsSuccessor = meetsSuccessor && (consensus.hasLeader || progress.hasCaughtUp);
     const facts: GateFacts = {
-      ...Object.assign(progress, change),
+      ...progress,
       hasStorageTrouble: trouble.kinds.some((kind) => kind !== 'low_memory'),
       mustEnableAuth: awaitsAuth && !auth.enabled,
       mayBeWiped: !gate.isFinal && peerGuard.mayBeWiped,
       hasSurvivor:
-        !gate.isFinal && (peerGuard.survivor !== undefined || peerGuard.meetsRestoredVoter || peerGuard.meetsSuccessor),
+        !gate.isFinal && (peerGuard.survivor !== undefined || peerGuard.meetsRestoredVoter || rivalsSuccessor),
       hasRival: peerGuard.loneRestore?.hasRival === true,
       isLeader: consensus.isLeader,
       isOutOfService: consensus.isOutOfService,
-      othersServe: evidence.isRecent,
+      othersServe: evidence.isRecent || meetsSuccessor,
       uptimeMs: nowMs - startedMs,
       leaderlessMs: leaderLostMs === undefined ? undefined : nowMs - leaderLostMs,
     };
