@@ -20,6 +20,7 @@ type Tool = keyof typeof TOOLS;
 /** The value of `--bump-revision`, with `--mark-compacted` unless it is 0. */
 const BUMPS = [0, 1_000_000] as const;
 type Bump = (typeof BUMPS)[number];
+const KEEP_REVISIONS = '--force-new-cluster-bump-amount=0';
 
 /** The server of the snapshot, the tool, the server that starts from it, the number of members, the bump. */
 type Restore = readonly [from: ServerKind, tool: Tool, into: ServerKind, size: number, bump: Bump];
@@ -67,6 +68,8 @@ describe.skipIf(missingUtl)('a cluster restored from a snapshot', () => {
   function restore([from, tool, into, size, bump]: Restore): Promise<TestCluster> {
     return TestCluster.found({
       kinds: Array.from({ length: size }, () => into),
+      // etcdutl does not record that its 0 was meant, so a single member would raise the revision itself.
+      flags: (kind) => (kind === 'kontiki' && tool === 'etcdutl' && bump === 0 ? [KEEP_REVISIONS] : []),
       prepare: async ({ dataDirectory, peerUrl }, name, initialCluster) => {
         const printed = await TOOLS[tool]([
           ...['snapshot', 'restore', snapshotOf(from), `--data-dir=${dataDirectory}`, `--name=${name}`],
