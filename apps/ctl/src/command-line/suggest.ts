@@ -1,5 +1,7 @@
-import { findMisspelt } from '@kontiki/std';
+import { editDistance } from '@kontiki/std';
 import { type Command, nameOf, pathOf, type ResolvedCommand, withoutAdditions } from './command.js';
+
+const MAX_EDITS = 2;
 
 /** Words of shells, etcdctl 2, Consul and Redis, with the command lines that do the same here. */
 const EQUIVALENTS: readonly (readonly [words: readonly string[], lines: readonly string[]])[] = [
@@ -73,10 +75,12 @@ function nested(groups: readonly Command[], typed: string): readonly string[] {
 }
 
 /** The commands that begin with the word, and those that are few typing mistakes away. */
-function similar({ commands = [] }: Command, typed: string): readonly string[] {
+function similar({ commands = [], isAddition }: Command, typed: string): readonly string[] {
   const close = commands.filter((command) => {
     const name = nameOf(command).toLowerCase();
-    return name.startsWith(typed) || findMisspelt(typed, [name]) !== undefined;
+    // etcdctl's commands keep its limit. Two edits turn any short word into `du` or `kv`.
+    const maxEdits = isAddition || command.isAddition ? Math.min(MAX_EDITS, typed.length - 2) : MAX_EDITS;
+    return name.startsWith(typed) || editDistance(typed, name) <= maxEdits;
   });
   return withoutAdditions(close).map(nameOf);
 }
