@@ -63,7 +63,9 @@ it('shows renewed peer certificates, token keys and limits that do not fit', { t
   };
   await expect.poll(() => reportFor('root:pw'), PATIENCE).toContain('"warnings"');
   for (const login of ['app:pw', 'root:wrong']) expect(await reportFor(login)).not.toContain('"warnings"');
-  await shows(/leaderless/, /Recently logged by.*ECONNREFUSED/s);
+  await expect.poll(() => reportFor('root:pw'), PATIENCE).toContain('ECONNREFUSED');
+  // Without a quorum, the text leaves out the warnings that are only symptoms.
+  await shows(/leaderless/, /The other warnings.*--write-out json/);
 
   launch('m2', 'one');
   await expect.poll(() => rig.ctl('m2', '--user=root:pw', 'put', 'a', '1'), PATIENCE).toBe('OK\n');

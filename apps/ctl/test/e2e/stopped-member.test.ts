@@ -1,5 +1,5 @@
 import { type SpawnSyncReturns, spawnSync } from 'node:child_process';
-import { readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createClient } from '@kontiki/client';
 import { findKontiki, ServerProcess } from '@kontiki-tools/harness';
@@ -89,6 +89,8 @@ describe.skipIf(findKontiki() === undefined)('a stopped member whose log is not 
     expect(run('repair', '--data-dir=data')).toMatchObject({ status: 1, stderr: expect.stringContaining('--wal-dir') });
     const repair = (): SpawnSyncReturns<string> => run('repair', '--data-dir=data', '--wal-dir=log');
     expect(repair()).toMatchObject({ status: 0, stdout: expect.stringContaining('data/member/snap/before-repair') });
+    // An earlier test has exported the directory, but no etcd has run on that export.
+    rmSync(`${member.dataDirectory}/member/snap/exported.txt`, { force: true });
     await member.startAgain();
     expect(repair()).toMatchObject({ status: 1, stderr: expect.stringContaining('stop the server first') });
     await member.stop();

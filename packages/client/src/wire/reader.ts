@@ -44,7 +44,7 @@ export interface DeleteResult<V = string, K extends Key = string> {
 }
 
 /** Marks an invalid value that is to be skipped. All copies of this package share it. */
-const SKIPPED = Symbol.for('@kontiki/client/skipped');
+const SKIPPED = Symbol.for('kontiki.client.skipped');
 
 const NOT_UTF8 = "the key is not UTF-8: read it through client.namespace('', { keys: 'bytes' })";
 

@@ -99,7 +99,7 @@ export class FakeMember {
   /** Opens a call as its transport does. It stays open until it is cancelled or ended. */
   open(
     method: { readonly path: string; readonly responseStream: boolean },
-    { origin = 'grpc' as Origin, requiresLeader = false } = {},
+    { origin = 'grpc', requiresLeader = false }: { readonly origin?: Origin; readonly requiresLeader?: boolean } = {},
   ): FakeCall {
     const callbacks: (() => void)[] = [];
     const opened = { state: 'waiting', cancel: () => callbacks.splice(0).forEach((callback) => void callback()) };
