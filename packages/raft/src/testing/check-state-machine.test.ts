@@ -72,6 +72,8 @@ it('needs read for commands without results, and then compares what that shows',
   };
   await expect(checkStateMachine(silent(STRINGIFIED), COMMANDS)).rejects.toThrow('pass { read }');
   await checkStateMachine(silent(V8), COMMANDS, { read: (machine) => machine.size() });
+  // As a view with only private fields does.
+  await expect(checkStateMachine(silent(STRINGIFIED), COMMANDS, { read: () => ({}) })).rejects.toThrow('no command');
   await expect(checkStateMachine(silent(STRINGIFIED), COMMANDS, { read: (machine) => machine.size() })).rejects.toThrow(
     'the state after 1 commands is 0, but was 1',
   );

@@ -60,9 +60,11 @@ export async function checkStateMachine<M extends Machine>(
   };
 
   try {
+    await read(create(), 0);
+    const [empty] = expected.values();
     await apply(create(), 0, commands.length);
-    const isVisible = [...expected.values()].some((value) => value !== undefined);
-    assert(isVisible, 'no command has a result that could be compared: return one from apply, or pass { read }');
+    const isVisible = expected.values().some((value) => value !== undefined && !isDeepStrictEqual(value, empty));
+    assert(isVisible, 'no command has a visible effect: return a result from apply, or pass { read } that gives data');
     for (let count = 0; count <= commands.length; count++) {
       run = 'in a second run, which needs a new state and a deterministic apply';
       const chunks = await chunksOf(await apply(create(), 0, count));
