@@ -155,13 +155,8 @@ export class QueueOrder {
       }
       if (chunk.some((item) => !item.isGone && isFree(item))) return true;
       probed += chunk.length;
-      if (
-        probed > MAX_PROBES &&
-        this.#known()
-          .drop(probed * PROBE_COST)
-          .next().done
-      )
-        break;
+      const rangeLength = probed * PROBE_COST;
+      if (probed > MAX_PROBES && this.#known().drop(rangeLength).next().done) break;
     }
     this.#head.next = undefined;
     return false;

@@ -28,6 +28,7 @@ import { checkNamed } from './named.js';
 import { followKey } from './own-key.js';
 import { retryUntilAnswered } from './retry-until-answered.js';
 import { openSession, type Session } from './session.js';
+import { type Wait, withWaitLimit } from './wait-limit.js';
 
 /** Options of {@link register}. */
 export interface RegisterOptions {
@@ -156,10 +157,8 @@ export class Registration implements AsyncClosable {
   async #handOver({ lease, signal: lost }: Session): Promise<void> {
     if (this.#standbys.length === 0) return;
     const [key, keys] = [this.#key, this.#keys];
-    const limit = new LinkedAbortController(lost);
-    const { signal } = limit;
-    const timer = this.#space.connection.calls.options.clock.after(HANDOVER_MS, () => limit.abort(undefined));
-    try {
+    const offer: Wait<void> = async (signal, startLimit) => {
+      startLimit();
       const standbys = await this.#unexpired(this.#standbys, signal);
       if (standbys.length === 0) return;
       const { succeeded, revision } = await keys
@@ -171,12 +170,9 @@ export class Registration implements AsyncClosable {
       for await (const event of followState(keys, key, { from: revision + 1, as: 'none', signal })) {
         if (event.type !== 'reset' || event.kvs[0]?.modRevision !== revision) return;
       }
-    } catch {
-      // Without a successor in time, the key is removed, and a standby creates it again.
-    } finally {
-      timer.cancel();
-      limit.unlink();
-    }
+    };
+    // Without a successor in time, the key is removed, and a standby creates it again.
+    await withWaitLimit(this.#space.connection.calls, { wait: HANDOVER_MS }, key, offer, lost).catch(() => {});
   }
 
   /** The leases that are not known to have ended. */

@@ -57,9 +57,7 @@ export class Txn<
 > {
   readonly #calls: CallExecutor;
   readonly #format: Format<V, In, K>;
-  readonly #conditions: readonly Condition[];
-  readonly #then: Then;
-  readonly #else: Else;
+  readonly #branches: Branches<Then, Else>;
   /** Whether this is the empty transaction of `txn()`, and a method has returned another one. */
   #isSpent = false;
   readonly #isInitial: boolean;
@@ -68,9 +66,7 @@ export class Txn<
     this.#isInitial = isInitial;
     this.#calls = calls;
     this.#format = format;
-    this.#conditions = branches.conditions;
-    this.#then = branches.success;
-    this.#else = branches.failure;
+    this.#branches = branches;
   }
 
   /** Adds conditions. All must be true. */
@@ -78,7 +74,7 @@ export class Txn<
     check('conditions', conditions, CALLBACK);
     const added = conditions(new Conditions(this.#format));
     check('what `if` is given', added, CONDITIONS);
-    return this.#with({ conditions: [...this.#conditions, ...added], success: this.#then, failure: this.#else });
+    return this.#with({ ...this.#branches, conditions: [...this.#branches.conditions, ...added] });
   }
 
   /** The steps when the conditions hold, after those given before. */
@@ -89,24 +85,14 @@ export class Txn<
   ): Txn<V, In, K, readonly [...Then, ...Steps], Else, HasIf> {
     // `await` takes whatever has a `then` for a promise, and calls it with two functions.
     if (awaited.length > 0) throw new EtcdError('INVALID_ARGUMENT', 'a transaction is sent by commit(): await that');
-    const added = this.#steps(steps);
-    return this.#with({
-      conditions: this.#conditions,
-      success: [...this.#then, ...added],
-      failure: this.#else,
-    });
+    return this.#with({ ...this.#branches, success: [...this.#branches.success, ...this.#steps(steps)] });
   }
 
   /** Adds operations for the case that a condition is false. */
   else<const Steps extends readonly Op[]>(
     steps: (t: Ops<V, In, K>) => Steps,
   ): Txn<V, In, K, Then, readonly [...Else, ...Steps], HasIf> {
-    const added = this.#steps(steps);
-    return this.#with({
-      conditions: this.#conditions,
-      success: this.#then,
-      failure: [...this.#else, ...added],
-    });
+    return this.#with({ ...this.#branches, failure: [...this.#branches.failure, ...this.#steps(steps)] });
   }
 
   /**
@@ -121,7 +107,7 @@ export class Txn<
     const writer = new BinaryWriter();
     this.#write(writer);
     const message = writer.finish();
-    const isRead = [...this.#then, ...this.#else].every((op) => op.isRead);
+    const isRead = [...this.#branches.success, ...this.#branches.failure].every((op) => op.isRead);
     const answer = await this.#calls.unary(isRead ? READING_TXN : TXN, message, options);
     return this.#read(new BinaryReader(answer), answer.length, false);
   }
@@ -164,18 +150,10 @@ export class Txn<
   }
 
   #write(writer: BinaryWriter): void {
-    for (const condition of this.#conditions) {
-      condition.write(writer.tag(TxnRequestTag.compare).fork());
-      writer.join();
-    }
-    for (const op of this.#then) {
-      op.write(writer.tag(TxnRequestTag.success).fork());
-      writer.join();
-    }
-    for (const op of this.#else) {
-      op.write(writer.tag(TxnRequestTag.failure).fork());
-      writer.join();
-    }
+    const { conditions, success, failure } = this.#branches;
+    writeAll(writer, TxnRequestTag.compare, conditions);
+    writeAll(writer, TxnRequestTag.success, success);
+    writeAll(writer, TxnRequestTag.failure, failure);
   }
 
   #read(reader: BinaryReader, length: number, hasOuterWritten: boolean): TxnResult<Then, Else, HasIf> {
@@ -189,7 +167,7 @@ export class Txn<
       if (tag === TxnResponseTag.header) revision = readRevision(reader);
       else if (tag === TxnResponseTag.succeeded) succeeded = reader.bool();
       else if (tag === TxnResponseTag.responses) {
-        const ops = succeeded ? this.#then : this.#else;
+        const ops = succeeded ? this.#branches.success : this.#branches.failure;
         hasWritten ??= hasOuterWritten || ops.some(({ isRead }) => !isRead);
         const op = ops[results.length];
         if (op === undefined) throw new EtcdError('INTERNAL', 'the server answered more steps than it was sent');
@@ -202,5 +180,12 @@ export class Txn<
     }
     reader.leave(outer);
     return { succeeded, revision, results } as unknown as TxnResult<Then, Else, HasIf>;
+  }
+}
+
+function writeAll(writer: BinaryWriter, tag: number, parts: readonly (Condition | Op)[]): void {
+  for (const part of parts) {
+    part.write(writer.tag(tag).fork());
+    writer.join();
   }
 }
