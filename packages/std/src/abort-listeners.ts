@@ -30,3 +30,18 @@ export function removeAbortListener(signal: AbortSignal | undefined, listener: L
   entries.delete(signal);
   signal.removeEventListener('abort', entry.dispatch);
 }
+
+/** Settles like the promise, unless the signal aborts first. @param errorOf  default: the signal's reason */
+export function untilAborted<T>(
+  promise: Promise<T>,
+  signal: AbortSignal | undefined,
+  errorOf: (signal: AbortSignal) => unknown = ({ reason }) => reason,
+): Promise<T> {
+  if (!signal) return promise;
+  return new Promise((resolve, reject) => {
+    const abort = (): void => reject(errorOf(signal));
+    if (signal.aborted) abort();
+    else addAbortListener(signal, abort);
+    void promise.then(resolve, reject).finally(() => removeAbortListener(signal, abort));
+  });
+}

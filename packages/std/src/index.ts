@@ -5,6 +5,7 @@
  * @packageDocumentation
  */
 
+export { addAbortListener, removeAbortListener, untilAborted } from './abort-listeners.js';
 export { failAtExit } from './adapters/fail-at-exit.js';
 export { warnOnce } from './adapters/warn-once.js';
 export {

@@ -1,4 +1,4 @@
-import { addAbortListener, removeAbortListener } from '@kontiki/grpc/internal';
+import { addAbortListener, removeAbortListener } from '@kontiki/std';
 
 /** An AbortController that follows several signals. Must be unlinked, because they keep a reference to it. */
 export class LinkedAbortController {

@@ -1,6 +1,5 @@
-import { addAbortListener, removeAbortListener } from '@kontiki/grpc/internal';
 import { errors } from '@kontiki/proto';
-import type { Clock, Random } from '@kontiki/std';
+import { addAbortListener, type Clock, type Random, removeAbortListener } from '@kontiki/std';
 import { type KindsOf, SIGNAL } from '../arguments.js';
 import { canceled, unlessAborted } from '../async/cancellation.js';
 import { withTimeout } from '../async/with-timeout.js';

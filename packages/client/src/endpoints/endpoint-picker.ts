@@ -1,5 +1,4 @@
-import { addAbortListener, removeAbortListener } from '@kontiki/grpc/internal';
-import type { Clock } from '@kontiki/std';
+import { addAbortListener, type Clock, removeAbortListener } from '@kontiki/std';
 import { toFailure } from '../call-errors.js';
 import type { MessageStream } from '../transport.js';
 import type { EndpointPool, PooledEndpoint } from './endpoint-pool.js';

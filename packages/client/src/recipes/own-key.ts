@@ -1,7 +1,6 @@
 /* A valid lease does not prove that its keys exist: anybody with the permission can delete them. */
 
-import { addAbortListener, removeAbortListener } from '@kontiki/grpc/internal';
-import { assert, messageOf } from '@kontiki/std';
+import { addAbortListener, assert, messageOf, removeAbortListener } from '@kontiki/std';
 import { EtcdError, isEtcdError } from '../errors.js';
 import type { Namespace } from '../kv/namespace.js';
 import { followState } from './follow-state.js';

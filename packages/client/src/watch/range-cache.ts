@@ -1,5 +1,4 @@
-import { addAbortListener, removeAbortListener } from '@kontiki/grpc/internal';
-import { type AsyncClosable, assert } from '@kontiki/std';
+import { type AsyncClosable, addAbortListener, assert, removeAbortListener } from '@kontiki/std';
 import {
   BYTES,
   CALLBACK,

@@ -1,5 +1,4 @@
-import { addAbortListener, removeAbortListener } from '@kontiki/grpc/internal';
-import { type AsyncClosable, assert, type Clock, Deferred } from '@kontiki/std';
+import { type AsyncClosable, addAbortListener, assert, type Clock, Deferred, removeAbortListener } from '@kontiki/std';
 import { CALLBACK, check, oneOf, refuseSurplus } from '../arguments.js';
 import { canceled } from '../async/cancellation.js';
 import { Fifo } from '../async/fifo.js';

@@ -1,10 +1,9 @@
-import { findUnknownOption, type OptionNames } from '@kontiki/std';
+import { addAbortListener, findUnknownOption, type OptionNames, removeAbortListener } from '@kontiki/std';
 import { ReceiveWindow, SendWindow } from '../frames/flow-control.js';
 import type { OutgoingStream } from '../messages/data-sender.js';
 import { type MessageOptions, MessageReader } from '../messages/message.js';
 import { type Status, StatusCode } from '../status.js';
 import type { Deadlines, Expiring } from '../timing/deadlines.js';
-import { addAbortListener, removeAbortListener } from './abort-listeners.js';
 import type { Metadata } from './metadata.js';
 
 export interface CallOptions {

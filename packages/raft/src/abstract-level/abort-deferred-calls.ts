@@ -1,5 +1,5 @@
+import { addAbortListener, removeAbortListener } from '@kontiki/std';
 import type { LevelStore } from '../level/store-layout.js';
-import { onAbort } from '../node/commands/on-abort.js';
 import type { CallOptions } from '../node/options.js';
 
 /** The position of the options among the arguments of each method. */
@@ -42,12 +42,13 @@ function deferCall<K, V>(
 ): Promise<unknown> {
   return new Promise((resolve, reject) => {
     for (const signal of signals) signal.throwIfAborted();
-    const listeners = signals.map((signal) => onAbort(signal, () => settle(() => reject(signal.reason))));
+    const abort = (signal: AbortSignal): void => settle(() => reject(signal.reason));
+    for (const signal of signals) addAbortListener(signal, abort);
     let isWaiting = true;
     function settle(finish: () => void): void {
       if (!isWaiting) return;
       isWaiting = false;
-      for (const remove of listeners) remove();
+      for (const signal of signals) removeAbortListener(signal, abort);
       finish();
     }
     // The signal lets the database forget the call.

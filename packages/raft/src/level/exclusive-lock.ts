@@ -1,6 +1,5 @@
-import { Deferred } from '@kontiki/std';
+import { addAbortListener, Deferred } from '@kontiki/std';
 import type { Message } from '../message.js';
-import { onAbort } from '../node/commands/on-abort.js';
 import type { Leadership } from '../node/leadership/leadership.js';
 import type { NodeInternals } from '../node/node-parts.js';
 import type { RaftNode } from '../node/raft-node.js';
@@ -68,7 +67,7 @@ export class ExclusiveLock {
     const timer = ports.clock.every(tickMs, () => {
       if (++ticks >= electionTicks || !this.#transfer()) done.resolve();
     });
-    onAbort(own.signal, done.resolve);
+    addAbortListener(own.signal, () => done.resolve());
     await done.promise;
     timer.cancel();
   }
@@ -80,7 +79,7 @@ export class ExclusiveLock {
       if (this.#held === leadership) timer.cancel();
       else if (this.#standby === undefined && driver.status().transferTarget === NO_NODE) this.#transfer();
     });
-    onAbort(leadership.signal, () => timer.cancel());
+    addAbortListener(leadership.signal, () => timer.cancel());
   }
 
   /** @returns false if no voter can take over */

@@ -1,6 +1,5 @@
-import { type Clock, Deferred, type Timer } from '@kontiki/std';
+import { addAbortListener, type Clock, Deferred, removeAbortListener, type Timer } from '@kontiki/std';
 import { RaftError } from '../errors.js';
-import { onAbort } from '../node/commands/on-abort.js';
 
 export const DEFAULT_TIMEOUT_MS = 10_000;
 
@@ -18,7 +17,8 @@ export class LimitedCall<T> {
   /** Whether the call may take effect even if it fails. */
   isSent = false;
   readonly #result: Deferred<T> = new Deferred();
-  readonly #removeListener: (() => void) | undefined;
+  readonly #signal: AbortSignal | undefined;
+  readonly #abort = (signal: AbortSignal): void => this.reject(signal.reason);
   readonly #onSettled: () => void;
   #timer: Timer | undefined;
 
@@ -26,10 +26,9 @@ export class LimitedCall<T> {
   constructor(limits: CallLimits, signal: AbortSignal | undefined, onSettled: () => void) {
     const { clock, timeoutMs } = limits;
     this.#onSettled = onSettled;
-    if (signal) {
-      signal.throwIfAborted();
-      this.#removeListener = onAbort(signal, () => this.reject(signal.reason));
-    }
+    this.#signal = signal || undefined;
+    this.#signal?.throwIfAborted();
+    addAbortListener(this.#signal, this.#abort);
     if (timeoutMs !== Number.POSITIVE_INFINITY) this.#timer = clock.after(timeoutMs, () => this.#timeOut(limits));
   }
 
@@ -66,7 +65,7 @@ export class LimitedCall<T> {
     if (this.isSettled) return;
     this.isSettled = true;
     this.#timer?.cancel();
-    this.#removeListener?.();
+    removeAbortListener(this.#signal, this.#abort);
     this.#onSettled();
   }
 }

@@ -1,6 +1,5 @@
-import { type Clock, pause } from '@kontiki/std';
+import { type Clock, pause, untilAborted } from '@kontiki/std';
 import { RaftError, type RaftErrorCode } from '../../errors.js';
-import { onAbort } from './on-abort.js';
 
 /** @param signal  must withdraw a request that has not reached a leader */
 export type Attempt<T> = (signal: AbortSignal | undefined) => Promise<T>;
@@ -53,7 +52,8 @@ export function repeatUntilTimeout<T>(attempt: Attempt<T>, options: RepeatOption
       }
     }
   };
-  if (timeoutMs === Number.POSITIVE_INFINITY) return untilAborted(repeat, signal);
+  // An attempt may wait for something that ignores the signal, such as the state machine.
+  if (timeoutMs === Number.POSITIVE_INFINITY) return untilAborted(repeat(), signal);
   return new Promise<T>((resolve, reject) => {
     const timer = clock.after(timeoutMs, () => {
       const code = hasLeader || leadership.changes !== changes ? timedOut : 'NO_LEADER';
@@ -62,17 +62,8 @@ export function repeatUntilTimeout<T>(attempt: Attempt<T>, options: RepeatOption
       reject(answer?.code === 'CHANGE_PENDING' ? answer : new RaftError(code, `the call took ${timeoutMs} ms: ${why}`));
       withdrawn?.abort();
     });
-    void untilAborted(repeat, signal)
+    void untilAborted(repeat(), signal)
       .then(resolve, reject)
       .finally(() => timer.cancel());
-  });
-}
-
-/** An attempt may wait for something that ignores the signal, such as the state machine. */
-function untilAborted<T>(run: () => Promise<T>, signal: AbortSignal | undefined): Promise<T> {
-  if (!signal) return run();
-  return new Promise<T>((resolve, reject) => {
-    const removeListener = onAbort(signal, () => reject(signal.reason));
-    void run().then(resolve, reject).finally(removeListener);
   });
 }
