@@ -53,6 +53,10 @@ for (const { title, kind, path } of SERVERS) {
     const moved = `http://127.0.0.1:${(await freePorts(1))[0]}`;
     m3.process.launch(['--force-new-cluster', `--listen-peer-urls=${moved}`, `--initial-advertise-peer-urls=${moved}`]);
     await finds('separate-clusters');
+    if (kind === 'kontiki') {
+      const { stdout } = await runInProcess(['member', 'list', `--endpoints=${m3.endpoint}`, '--user=root:secret']);
+      expect(stdout).toContain(moved);
+    }
 
     await Promise.all([m2.kill(), m3.kill()]);
     await finds('quorum-lost');

@@ -1,5 +1,5 @@
 import { ClusterBootstrapError, isRestoredOrigin, type Membership } from '@kontiki/cluster';
-import { MemberRemovedError, raisedRevision } from '@kontiki/datadir';
+import { MemberRemovedError } from '@kontiki/datadir';
 import type { MemberProcess } from '../cluster/member-process.js';
 import type { World } from '../world/world.js';
 import type { Exception } from './exceptions.js';
@@ -11,6 +11,11 @@ import type { Site, SiteEvents } from './site.js';
 const CONTACT_MS = 4000;
 /** Two sides may both refuse for so long, while one finds out that the other does. */
 const STANDOFF_MS = 20_000;
+
+/** As the manual states it. The product's own function would excuse its mistakes. */
+function revisionByClock(nowMs: number): number {
+  return 100 * (nowMs - Date.UTC(2027, 0));
+}
 
 /** What a process has done so far. */
 interface Service {
@@ -150,7 +155,7 @@ export class Rules implements SiteEvents {
       if (earlier !== history && history.mayReuseRevisions) continue;
       const isContinued = store.modRevision(seen.key) === seen.revision;
       if (write.revision > seen.revision && (isContinued || store.compactedRevision > seen.revision + 1)) continue;
-      if (earlier !== history && raisedRevision(0, process.clock.now()) < seen.revision) {
+      if (earlier !== history && revisionByClock(process.clock.now()) < seen.revision) {
         history.mayReuseRevisions = true;
         this.except('The clock is behind the revisions');
       } else {
