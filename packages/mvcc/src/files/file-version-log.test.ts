@@ -1,4 +1,5 @@
 import { ManualClock, MemoryFileSystem } from '@kontiki/std/testing';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { openMemoryBackend } from '../testing/memory-backend.js';
 
@@ -125,4 +126,22 @@ it('`readPassingNow` returns large versions in one buffer, and reports damage', 
   disk.alter(path, (bytes) => bytes.fill(0, 300_000, 300_001));
   expect(() => history.readPassingNow!(3)).toThrow(corrupt);
   expect(summary(history.readPassingNow!(1))).toEqual([200_000, 1]);
+});
+
+it('the size in use follows the live versions, however many commits lie between their adds and their drops', async () => {
+  const SIZE = 3000;
+  await fc.assert(
+    fc.asyncProperty(fc.array(fc.constantFrom('add', 'add', 'drop', 'commit'), { size: 'large' }), async (steps) => {
+      const { backend, history } = await written([]);
+      const live: number[] = [];
+      for (const step of steps) {
+        if (step === 'commit') await backend.commit();
+        else if (step === 'drop' && live.length > 0) history.drop(live.shift()!);
+        else history.add(live[live.push(history.next) - 1]! + 1, 0, false, SIZE).fill(1);
+      }
+      await backend.commit();
+      expect(Math.abs(backend.sizeInUseBytes() - live.length * SIZE)).toBeLessThan(SIZE + 100 * steps.length);
+    }),
+    { numRuns: 50, examples: [[[...Array(20).fill('add'), ...Array(20).fill('drop')]]] },
+  );
 });

@@ -36,6 +36,8 @@ export class FileVersionLog implements VersionLog {
   #segments: Segment[];
   #tail: TailWriter;
   #next: number;
+  /** The first ordinal that no commit has taken. */
+  #firstPending: number;
   /** The extent that was read last. */
   #lastRead: Extent | undefined;
   /** Ordinals that were dropped since the last commit. */
@@ -47,6 +49,7 @@ export class FileVersionLog implements VersionLog {
   constructor(segments: Segment[], next: number, cacheBytes: number, checksum: Checksum, host: VersionLogHost) {
     this.#segments = segments;
     this.#next = next;
+    this.#firstPending = next;
     this.#cache = new ExtentCache(cacheBytes);
     this.#uncached = new UncachedReader(checksum);
     this.#fetcher = new VersionFetcher({
@@ -200,7 +203,7 @@ export class FileVersionLog implements VersionLog {
 
   #markDropped(ordinal: number, epoch: number): void {
     const segment = this.#segmentOf(ordinal);
-    if (segment !== undefined && epoch > segment.epoch) segment.markDropped(ordinal);
+    if (segment !== undefined && epoch > segment.epoch) segment.markDropped(ordinal, this.#firstPending);
   }
 
   scan(options?: HistoryScanOptions): AsyncIterableIterator<VersionCursor> {
@@ -234,7 +237,8 @@ export class FileVersionLog implements VersionLog {
     const frames = this.#tail.takeFrames(segment.sizeBytes);
     const dropped = this.#pendingDrops;
     this.#pendingDrops = [];
-    for (const { length } of frames) segment.versionBytes += length;
+    segment.addFrames(frames);
+    this.#firstPending = this.#next;
     // The last extent may still take more versions.
     this.#completeExtents = segment.extents.length - 1;
     return { frames, dropped };

@@ -113,7 +113,8 @@ export function missingForRecovery(cluster: Cluster): string | undefined {
     if (member.leadership.leader !== leader.id) return `${name} does not follow ${leader.name}`;
     if (member.driver.applied.value < raft.committed.last) return `${name} is behind`;
     if (member.trouble.any) return `${name} has the trouble ${member.trouble.kinds}`;
-    if (member.alarms.list(0).length > 0) return `${name} has an alarm`;
+    if (member.alarms.list(0).length > 0)
+      return `${name} has an alarm of ${member.alarms.list(0).map(({ memberID }) => memberID.toString(16))}`;
     if (member.membership.clusterVersion === undefined) return `${name} has no cluster version`;
     if (member.membership.list().some((each) => each.name === '')) return `${name} knows a member without a name`;
   }

@@ -33,6 +33,8 @@ export class Segment {
   cachedExtents: number;
   /** Of the extents. A search among the extents themselves would miss the processor's cache at each step. */
   readonly #firstOrdinals: number[] = [];
+  /** The extent of each dropped version that `droppedBytes` lacks. */
+  readonly #unsizedDrops: Extent[] = [];
   #hasDropped = false;
   #readers = 0;
   #onReleased: (() => void) | undefined;
@@ -70,14 +72,25 @@ export class Segment {
     return extents[low - 1];
   }
 
-  /** Notes that a version is garbage. No effect if it is outside of all extents. */
-  markDropped(ordinal: number): void {
+  /**
+   * Notes that a version is garbage. No effect if it is outside of all extents.
+   * @param firstPending  the first ordinal that no commit has taken. The size of its extent is not known yet
+   */
+  markDropped(ordinal: number, firstPending: number = Number.POSITIVE_INFINITY): void {
     const extent = this.extentOf(ordinal);
     if (extent === undefined || ordinal > extent.last) return;
     extent.dropped ??= new OrdinalList();
     extent.dropped.push(ordinal);
-    this.droppedBytes += extent.bytes / extent.count;
+    if (extent.last < firstPending) this.droppedBytes += extent.bytes / extent.count;
+    else this.#unsizedDrops.push(extent);
     this.#hasDropped = true;
+  }
+
+  /** A commit has taken all pending versions, in these frames. */
+  addFrames(frames: readonly Uint8Array[]): void {
+    for (const { length } of frames) this.versionBytes += length;
+    for (const { bytes, count } of this.#unsizedDrops) this.droppedBytes += bytes / count;
+    this.#unsizedDrops.length = 0;
   }
 
   /**
