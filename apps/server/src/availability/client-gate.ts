@@ -10,7 +10,7 @@ const WAITING_FOR = {
   waiting_for_leader: 'it is waiting for a leader',
   enabling_auth: 'it must enable authentication first (--initial-root-password-file), which needs a quorum',
   identity_conflict:
-    'a listed voter has other data: it was restored, or this cluster is new and empty. To keep the data of that machine, stop this member, and move its data away. To keep the data here, stop that machine. Run "kontikictl doctor" to compare them',
+    'a listed voter has other data: it was restored, or this cluster is new and empty. To keep the data of that machine, stop this member, and move its data away. To keep the data here, stop that machine, and restart this member. Run "kontikictl doctor" to compare them',
   restored_alone: `it was restored alone, and members of another cluster are running. ${LONE_RESTORE_REMEDY}` as string,
   others_serve:
     'it cannot catch up, or its data is lost or corrupt, so it leaves its clients to the members that serve. Run "kontikictl doctor" for the cause. kontikictl still reaches this member if it is the only endpoint',

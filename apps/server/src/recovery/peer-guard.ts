@@ -53,7 +53,8 @@ export class PeerGuard implements PeerAdmission {
   readonly #admitted = new Map<bigint, PeerProfile>();
   readonly #conflictListeners: (() => void)[] = [];
   #restoredVoterSeenMs: number = Number.NEGATIVE_INFINITY;
-  #successor: { readonly id: bigint; readonly seenMs: number } | undefined;
+  /** The members in whose place one that was restored alone has been seen to serve. */
+  readonly #succeeded = new Set<bigint>();
 
   constructor(options: PeerGuardOptions) {
     this.#options = options;
@@ -82,13 +83,14 @@ export class PeerGuard implements PeerAdmission {
     return this.#options.clock.monotonic() - this.#restoredVoterSeenMs < MAX_AGE_MS && this.mayBeWiped;
   }
 
-  /** Whether a member that was restored alone has recently been seen to serve at the address of a voter. */
-  get meetsSuccessor(): boolean {
-    const { clock, membership } = this.#options;
-    const { id, seenMs } = this.#successor ?? { id: 0n, seenMs: Number.NEGATIVE_INFINITY };
+  /**
+   * Whether a member that was restored alone has been seen to serve at the address of a voter. That does not expire,
+   * because that member may be rebooting, or have got further members. It ends when the voter is back or removed.
+   */
+  get hasMetSuccessor(): boolean {
     // A member that joins meets its peers before it has their entries.
-    const voters = clock.monotonic() - seenMs < MAX_AGE_MS ? membership.voters() : [];
-    return voters.length > 1 && voters.some((voter) => voter.id === id);
+    const voters = this.#succeeded.size > 0 ? this.#options.membership.voters() : [];
+    return voters.length > 1 && voters.some(({ id }) => this.#succeeded.has(id));
   }
 
   get loneRestore(): LoneRestore | undefined {
@@ -117,6 +119,7 @@ export class PeerGuard implements PeerAdmission {
     if (mismatch !== undefined) this.#noteIfSuccessor(peer);
     if (mismatch !== undefined) this.#admitted.delete(peer.id);
     else if (membership.member(peer.id) !== undefined) this.#admitted.set(peer.id, peer);
+    if (mismatch === undefined) this.#succeeded.delete(peer.id);
     if (mismatch !== 'identity') return mismatch;
     // The other cluster may have replaced the member at that address, which then has another id there.
     const listed = membership.list().find(({ peerUrls }) => peerUrls.some((url) => urls.includes(url)));
@@ -166,7 +169,7 @@ export class PeerGuard implements PeerAdmission {
 
   #noteIfSuccessor(peer: PeerProfile): void {
     if (!servesRestoredAlone(peer)) return;
-    this.#successor = { id: peer.id, seenMs: this.#options.clock.monotonic() };
+    this.#succeeded.add(peer.id);
     for (const listener of this.#conflictListeners) listener();
   }
 

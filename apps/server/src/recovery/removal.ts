@@ -6,7 +6,7 @@ import {
   type ReplacementPorts,
   removalOf,
 } from '@kontiki/cluster';
-import { type DataDirPaths, MemberRemovedError, markIn, recordRejoin, setRemovalMark } from '@kontiki/datadir';
+import { type DataDirPaths, MemberRemovedError, recordRejoin, setRemovalMark } from '@kontiki/datadir';
 import type { RejoinReadiness } from '../membership/rebuilds.js';
 import type { MemberFiles, RecoveryContext } from './context.js';
 
@@ -15,6 +15,10 @@ const REQUEST_MS = 2000;
 const INQUIRY_MS = 5000;
 /** Space beyond the data: a segment of the log. */
 const RESERVE_BYTES = 64 * 2 ** 20;
+/** Only a force raises the revision above those that clients have seen from the other member. */
+const UNDO =
+  'If another member was forced by mistake, or this one has writes that it lacks, keep this data: stop that one for good, ' +
+  'and force the member with the latest writes (docs/guides/lose-the-quorum.md)';
 
 /** Peer URLs of the other members. One that has not applied their entries yet only has those of its flags. */
 function othersOf(
@@ -119,8 +123,7 @@ export async function removalError(
     // On a full disk, it must still exit as a removed member.
     recording = setRemovalMark(fileSystem, dataDir.snap).catch(() => {});
     await recording;
-    const undo = `If another member was forced by mistake, stop that one for good, and delete ${markIn(dataDir.snap, 'removed')}`;
-    return new MemberRemovedError(false, undo);
+    return new MemberRemovedError(false, UNDO);
   }
   const rejoin = { clusterId, removedId: memberId, peerUrls, others: ports.others };
   recording = recordRejoin(fileSystem, dataDir, rejoin, clock.now());

@@ -39,9 +39,9 @@ export function openGateWhenReady(
     if (isStopped) return;
     const nowMs = clock.monotonic();
     Object.assign(progress, change);
-    const { meetsSuccessor } = peerGuard;
+    const hasMetSuccessor = !gate.isFinal && peerGuard.hasMetSuccessor;
     // Without a quorum it can take no write, so operators may still read and save what the restored member lacks.
-    const rivalsSuccessor = meetsSuccessor && (consensus.hasLeader || progress.hasCaughtUp);
+    const rivalsSuccessor = hasMetSuccessor && (consensus.hasLeader || progress.hasCaughtUp);
     const facts: GateFacts = {
       ...progress,
       hasStorageTrouble: trouble.kinds.some((kind) => kind !== 'low_memory'),
@@ -52,7 +52,7 @@ export function openGateWhenReady(
       hasRival: peerGuard.loneRestore?.hasRival === true,
       isLeader: consensus.isLeader,
       isOutOfService: consensus.isOutOfService,
-      othersServe: evidence.isRecent || meetsSuccessor,
+      othersServe: evidence.isRecent || hasMetSuccessor,
       uptimeMs: nowMs - startedMs,
       leaderlessMs: leaderLostMs === undefined ? undefined : nowMs - leaderLostMs,
     };
@@ -63,6 +63,7 @@ export function openGateWhenReady(
 
   consensus.onLeader((hasLeader) => {
     leaderLostMs = hasLeader ? undefined : (leaderLostMs ?? clock.monotonic());
+    if (hasLeader && peerGuard.hasMetSuccessor) queueMicrotask(update);
   });
   peerGuard.onConflict(() => update());
   // Not at once, because both happen in the middle of a read or of an entry. A second voter can take the clients.

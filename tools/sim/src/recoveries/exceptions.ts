@@ -9,7 +9,8 @@ export const EXCEPTIONS = [
   'Members of an earlier history start while the later one is down, or has several members',
   'Several members are restored one by one, by etcdutl or after an earlier recovery',
   'The clock is behind the revisions',
-  'Empty members meet a restored one that has not served yet',
+  'Members that refuse clients meet a restored one that has not served yet',
+  'A member is forced while others still run, or start later',
   'A clone starts while its original is down',
 ] as const;
 

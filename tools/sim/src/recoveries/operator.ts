@@ -240,6 +240,7 @@ export class Operator {
     this.say(`follows the refusal of ${site.name}: ${remedy.kind} ${'path' in remedy ? remedy.path : ''}`);
     this.world.count(`remedy ${remedy.kind}`);
     if (remedy.kind === 'remove the flag') site.hasForceFlag = false;
+    else if (remedy.kind === 'force') await this.force(site);
     else if (remedy.kind === 'empty the directory')
       await this.replaceDirectory(site, { history: undefined, revision: 0, isCopy: true });
     else if (remedy.kind !== 'delete') {
@@ -249,9 +250,7 @@ export class Operator {
     } else if (remedy.path.endsWith('forced.json')) await this.force(site);
     else {
       await this.#delete(site, remedy.path);
-      const { directory } = site;
-      if (remedy.path.endsWith('removed.txt')) directory.wasTold = false;
-      if (remedy.path.endsWith('exported.txt')) directory.isExported = false;
+      if (remedy.path.endsWith('exported.txt')) site.directory.isExported = false;
     }
   }
 

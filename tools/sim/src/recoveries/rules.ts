@@ -3,7 +3,7 @@ import { MemberRemovedError } from '@kontiki/datadir';
 import type { MemberProcess } from '../cluster/member-process.js';
 import type { World } from '../world/world.js';
 import type { Exception } from './exceptions.js';
-import { History, type Write } from './history.js';
+import { type Directory, History, type Write } from './history.js';
 import { remediesOf } from './remedies.js';
 import type { Site, SiteEvents } from './site.js';
 
@@ -21,6 +21,8 @@ function revisionByClock(nowMs: number): number {
 interface Service {
   firstAckMs?: number;
   lastAckMs?: number;
+  /** The member that was restored alone, for which it has refused clients, with its directory at that time. */
+  yieldedTo?: readonly [Site, Directory] | undefined;
   /** The leases that it has had. */
   readonly leases: Set<bigint>;
 }
@@ -115,6 +117,7 @@ export class Rules implements SiteEvents {
       if (process?.member === undefined || process.member.store.paused) continue;
       const { store, leases, consensus } = process.member;
       directory.revision = Math.max(directory.revision, store.revision);
+      if (process.gate?.state === 'identity_conflict') this.#noteYield(process);
       const had = this.#serviceOf(process).leases;
       for (const [id, untilMs] of directory.history?.leases ?? []) {
         if (leases.has(id)) had.add(id);
@@ -165,18 +168,31 @@ export class Rules implements SiteEvents {
     }
   }
 
+  #noteYield(process: MemberProcess): void {
+    if (process.member!.peerGuard.mayBeWiped) return;
+    const [other, ...more] = this.#sites.filter(
+      (each) => each.process?.gate?.state === 'serving' && isRestoredAlone(each) && lists(process.member!, each),
+    );
+    if (other !== undefined && more.length === 0) this.#serviceOf(process).yieldedTo ??= [other, other.directory];
+  }
+
   /** Rule 4: of two histories that can reach each other, only one begins to serve. */
-  #checkBeginning(site: Site, { member, startedMs }: MemberProcess, history: History): void {
-    const isRestoredAlone = ({ member }: Site): boolean =>
-      isRestoredOrigin(member!.peerGuard.profile().origin) && member!.membership.list().length === 1;
+  #checkBeginning(site: Site, process: MemberProcess, history: History): void {
+    const { member, startedMs } = process;
+    const [successor, itsDirectory] = this.#serviceOf(process).yieldedTo ?? [];
+    if (successor?.directory === itsDirectory && successor !== undefined && lists(member!, successor)) {
+      this.#world.fail('one side serves', `${site.name} has yielded to ${successor.name}, and begins to serve`);
+    }
     for (const other of this.#sites) {
       const { firstAckMs = Infinity, lastAckMs = 0 } = other.process ? this.#serviceOf(other.process) : {};
       const hasServedThroughout = firstAckMs < startedMs && this.#world.nowMs - lastAckMs < CONTACT_MS;
-      if (!hasServedThroughout || other.member!.membership.identity === member!.membership.identity) continue;
+      if (!hasServedThroughout || other.directory.history === history) continue;
+      if (other.member!.membership.identity === member!.membership.identity) {
+        this.except('A member is forced while others still run, or start later');
+        continue;
+      }
       const isNew = isRestoredAlone(site) && history.last === undefined && !site.directory.isCopy;
-      const knows = isNew
-        ? site.clusterFlags.some((flag) => flag.includes(other.peerUrl))
-        : member!.membership.voters().some(({ peerUrls }) => peerUrls.includes(other.peerUrl));
+      const knows = isNew ? site.clusterFlags.some((flag) => flag.includes(other.peerUrl)) : lists(member!, other);
       if (!knows || this.isPartitioned || this.networkChangedMs > startedMs - CONTACT_MS) {
         this.except('The two sides do not reach each other');
       } else if (!isNew && !isRestoredAlone(other)) {
@@ -192,9 +208,10 @@ export class Rules implements SiteEvents {
     const isServed = this.#sites.some(({ process }) => process?.gate?.state === 'serving');
     if (restored === undefined || old === undefined || isServed) return void (this.#standoffMs = undefined);
     this.#standoffMs ??= this.#world.nowMs;
-    if (old.member!.peerGuard.mayBeWiped) {
+    // No member serves, so a successor that it has met is gone.
+    if (old.member!.peerGuard.mayBeWiped || old.member!.peerGuard.hasMetSuccessor) {
       if (this.#standoffMs === this.#world.nowMs)
-        this.except('Empty members meet a restored one that has not served yet');
+        this.except('Members that refuse clients meet a restored one that has not served yet');
     } else if (this.#world.nowMs - this.#standoffMs > STANDOFF_MS) {
       this.#world.fail('one side serves', `${restored.name} and ${old.name} both refuse`);
     }
@@ -203,4 +220,13 @@ export class Rules implements SiteEvents {
   #serviceOf(process: MemberProcess): Service {
     return this.#services.getOrInsertComputed(process, () => ({ leases: new Set() }));
   }
+}
+
+function isRestoredAlone({ member }: Site): boolean {
+  return isRestoredOrigin(member!.peerGuard.profile().origin) && member!.membership.list().length === 1;
+}
+
+/** Whether a member has a voter at the address of a machine. */
+function lists({ membership }: { readonly membership: Membership }, { peerUrl }: Site): boolean {
+  return membership.voters().some(({ peerUrls }) => peerUrls.includes(peerUrl));
 }

@@ -83,6 +83,7 @@ export const STEPS: Readonly<Record<string, readonly [number, Step]>> = {
       const history = operator.beginRestore(snapshot, 1, isEtcdutl);
       await operator.restore(site, snapshot, history, chance(random, 500) ? [] : [site], isEtcdutl);
       await startAll(operator, pick(random, [[site], [site, ...machinesOf(operator)], machinesOf(operator)]));
+      if (chance(random, 250)) await restart(operator, site, () => operator.wait(5000));
     },
   ],
   'restore-several': [
