@@ -79,3 +79,19 @@ it('waits no longer on a member that has never had a leader', async () => {
   expect(await statesAfter(0, calls)).toEqual(['waiting']);
   expect(await statesAfter(3 * ELECTION_MS, calls)).toEqual(['NoLeader']);
 });
+
+it.each([
+  ['ends a watch', 0, 4000, 'cannot reach a quorum'],
+  ['keeps a watch if it applies entries meanwhile', 1, 4000, 'served'],
+  ['keeps a watch if the leader stays for long each time', 0, 30_000, 'served'],
+])('a member that keeps finding and losing its leader %s', async (_, entries, stayMs, state) => {
+  const watch = member.open(rpc.WatchDefinition.methods.watch);
+  for (let i = 0; i < 10; i++) {
+    setLeader(false);
+    await member.clock.advance(ELECTION_MS);
+    setLeader(true);
+    member.applied += entries;
+    await member.clock.advance(stayMs);
+  }
+  expect(watch.state).toContain(state);
+});

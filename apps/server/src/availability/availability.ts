@@ -8,6 +8,7 @@ import {
   type Caller,
   type Decision,
   decide,
+  ISOLATED_MS,
   isRefusal,
   type MemberState,
   type Origin,
@@ -54,7 +55,8 @@ export class Availability implements MemberState {
   readonly #listeners: (() => void)[] = [];
   #beforeEndingWatches: () => void = () => {};
   #leaderlessElections: number | undefined;
-  #leaderLostMs: number | undefined;
+  /** The current or last time without a leader. `applied` is the member's last entry at its beginning. */
+  #outage: { readonly sinceMs: number; readonly applied: number; endedMs: number } | undefined;
 
   constructor(
     member: Member,
@@ -70,13 +72,13 @@ export class Availability implements MemberState {
     let timer: Timer | undefined;
     const setLeaderless = (elections: number | undefined): void => {
       this.#leaderlessElections = elections;
-      this.#leaderLostMs = elections === undefined ? undefined : (this.#leaderLostMs ?? clock.monotonic());
       timer?.cancel();
       if (elections !== undefined && elections < STREAM_ELECTIONS)
         timer = clock.after(electionMs, () => setLeaderless(elections + 1));
       this.#review();
     };
     const followLeader = (hasLeader: boolean): void => {
+      if (hasLeader !== (this.#leaderlessElections === undefined)) this.#followOutage(hasLeader);
       if (hasLeader || this.#leaderlessElections === undefined) setLeaderless(hasLeader ? undefined : 0);
     };
     followLeader(member.consensus.hasLeader);
@@ -110,9 +112,8 @@ export class Availability implements MemberState {
   }
   get isolatedSinceMs(): number | undefined {
     const { consensus } = this.#member;
-    return this.#leaderLostMs !== undefined && consensus.isVoter && !consensus.isOnlyVoter
-      ? this.#leaderLostMs
-      : undefined;
+    const mayBeIsolated = this.#leaderlessElections !== undefined && consensus.isVoter && !consensus.isOnlyVoter;
+    return mayBeIsolated ? this.#outage?.sinceMs : undefined;
   }
   get nowMs(): number {
     return this.#clock.monotonic();
@@ -136,7 +137,7 @@ export class Availability implements MemberState {
 
   /** Must be called every few seconds, because a watch without a leader ends by the passing of time alone. */
   tick(): void {
-    if (this.#leaderLostMs !== undefined) this.#review();
+    if (this.#leaderlessElections !== undefined) this.#review();
   }
 
   /**
@@ -166,6 +167,14 @@ export class Availability implements MemberState {
     const tracked = { row, caller, control };
     this.#tracked.add(tracked);
     return () => void this.#tracked.delete(tracked);
+  }
+
+  /** A member that can receive but not send finds and loses its leader again and again. That is one outage. */
+  #followOutage(hasLeader: boolean): void {
+    const [last, { nowMs }, { applied }] = [this.#outage, this, this.#member.consensus.raft()];
+    if (hasLeader) last!.endedMs = nowMs;
+    else if (last?.applied !== applied || nowMs - last.endedMs >= ISOLATED_MS)
+      this.#outage = { sinceMs: nowMs, applied, endedMs: nowMs };
   }
 
   #perform(decision: Decision, row: MethodRow, caller: Caller, call: ArrivingCall): Promise<void> | undefined {

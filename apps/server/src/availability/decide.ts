@@ -15,7 +15,7 @@ export interface MemberState {
   readonly leaderlessElections: number | undefined;
   /** It applies nothing, or has not caught up since, while another voter serves later data. */
   readonly isBehind: boolean;
-  /** Since when it has had no leader, if it is one of several voters: the others may have gone on without it. */
+  /** Since when it has been out of contact, if it is one of several voters and has no leader: the others may have gone on. */
   readonly isolatedSinceMs: number | undefined;
   /** Monotonic, as the other times. */
   readonly nowMs: number;
@@ -59,7 +59,7 @@ export function isRefusal(decision: Decision): decision is Refusal {
 const UNARY_ELECTIONS = 1;
 export const STREAM_ELECTIONS = 3;
 /** How long a watch stays at a voter that has no leader. */
-const ISOLATED_MS = 30_000;
+export const ISOLATED_MS = 30_000;
 
 /**
  * Decides whether a member serves a call, makes it wait, or refuses it. A refusal of an open call ends it. Clients see

@@ -23,6 +23,7 @@ export class FakeMember {
   isOnlyVoter = false;
   hasLeader = true;
   isBehind = false;
+  applied = 0;
   readonly troubles: Set<TroubleKind> = new Set();
   /** A call waits for those that are present. */
   readonly waits: Map<'room' | 'barrier' | 'snapshot', Deferred<void>> = new Map();
@@ -53,6 +54,7 @@ export class FakeMember {
         get isCurrent() {
           return !self.waits.has('barrier');
         },
+        raft: () => ({ applied: this.applied }),
         readBarrier: () => this.waits.get('barrier')!.promise,
         onLeader(listener: (hasLeader: boolean) => void) {
           let hadLeader = self.hasLeader;
