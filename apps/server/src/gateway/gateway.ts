@@ -138,7 +138,7 @@ class Gateway {
     let messages: IterableIterator<Uint8Array>;
     let metadata: CallMetadata['metadata'];
     try {
-      metadata = metadataOf(request.headers);
+      metadata = metadataOf(request.headers, request.query);
       messages = parseRequests(messagesOf(path).request, request.body);
     } catch (error) {
       return errorResponse(GrpcCode.InvalidArgument, (error as Error).message);

@@ -5,12 +5,14 @@ const FORWARDED = 'grpc-metadata-';
 const BASE64 = /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}(?:==)?|[A-Za-z0-9+/]{3}=?)?$/;
 
 /**
- * The gRPC metadata of a request: `authorization`, and all headers with the prefix `Grpc-Metadata-`.
+ * The gRPC metadata of a request: `authorization`, and all headers with the prefix `Grpc-Metadata-`. A browser may
+ * not send such headers, so it requires a leader with the query parameter `hasleader`.
  *
  * @throws Error if the value of a header whose name ends in `-bin` is not valid base64
  */
-export function metadataOf(headers: HttpRequest['headers']): ReadonlyMap<string, string> {
+export function metadataOf(headers: HttpRequest['headers'], query?: HttpRequest['query']): ReadonlyMap<string, string> {
   const metadata = new Map<string, string>();
+  if (query?.get('hasleader') === 'true') metadata.set('hasleader', 'true');
   for (const [name, value] of Object.entries(headers)) {
     if (!name.startsWith(FORWARDED)) continue;
     const text = String(value);

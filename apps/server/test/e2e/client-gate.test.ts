@@ -131,3 +131,23 @@ it('probes on a TLS address get HTTP/1.1 until the gate opens', async ({ expect,
   await found('b', b);
   await expect.poll(negotiated).toBe('h2');
 });
+
+it('a watch of the client for browsers leaves a member that is cut off', async ({ expect, onTestFinished }) => {
+  const cluster = await Cluster.start({ kind: 'kontiki', size: 3 });
+  onTestFinished(() => cluster.dispose());
+  await using client = createWebClient({ endpoints: cluster.members.map(({ process }) => process.clientUrl) });
+  const watch = client.watch('key');
+  await watch.ready();
+  const hasWatcher = async (member: ClusterMember) =>
+    /^etcd_debugging_mvcc_watcher_total 1/m.test(await http(member, '/metrics'));
+  const at = (await Promise.all(cluster.members.map(hasWatcher))).indexOf(true);
+  for (const { name } of cluster.members.toSpliced(at, 1)) {
+    cluster.links.setBoth(cluster.members[at]!.name, name, { cut: 'hold' });
+    // The requests with which it would find out that it has fallen behind name no sender.
+    cluster.links.set('', name, { cut: 'hold' });
+  }
+  const other = cluster.members[(at + 1) % 3]!;
+  await until(async () => (await other.client.kv.put({ key, value: Buffer.from('new') })).ok);
+  for await (const event of watch) return void expect(event).toMatchObject({ type: 'put', key: 'key' });
+  expect.unreachable();
+});

@@ -30,7 +30,7 @@ export function connectGateway({ url }: Pick<Endpoint, 'url'>): Transport {
   const closing = new AbortController();
 
   /** @throws GatewayFailure unless the status is OK */
-  const post = async (path: string, message: Uint8Array, options: CallOptions): Promise<Response> => {
+  const post = async (path: string, message: Uint8Array, options: CallOptions, query = ''): Promise<Response> => {
     const httpPath = httpPathOf(path);
     if (httpPath === undefined) {
       throw new GatewayFailure(GrpcCode.Unimplemented, `${path} can not be called over HTTP`, { unsent: true });
@@ -44,7 +44,12 @@ export function connectGateway({ url }: Pick<Endpoint, 'url'>): Transport {
     if (options.timeoutMs !== undefined) signals.push(AbortSignal.timeout(options.timeoutMs));
     let response: Response;
     try {
-      response = await fetch(url + httpPath, { method: 'POST', headers, body, signal: AbortSignal.any(signals) });
+      response = await fetch(url + httpPath + query, {
+        method: 'POST',
+        headers,
+        body,
+        signal: AbortSignal.any(signals),
+      });
     } catch (cause) {
       throw failureOf(cause);
     }
@@ -67,7 +72,9 @@ export function connectGateway({ url }: Pick<Endpoint, 'url'>): Transport {
     stream(path, options = {}): MessageStream {
       return new GatewayStream(path, {
         async open(message, signal) {
-          const response = await post(path, message, { ...options, signal });
+          // CORS forbids the header for this. etcd ignores the parameter.
+          const query = options.metadata?.['hasleader'] === undefined ? '' : '?hasleader=true';
+          const response = await post(path, message, { ...options, signal }, query);
           return response.body!;
         },
         read(line) {

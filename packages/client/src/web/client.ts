@@ -36,8 +36,7 @@ export class WebClient extends Namespace implements AsyncClosable {
       timeoutMs: toMs(timeout, 'timeout'),
       attemptsMax: retry.attempts ?? Number.POSITIVE_INFINITY,
       backoff: { baseMs: toMs(retry.base ?? 50, 'retry.base'), maxMs: toMs(retry.max ?? 2_000, 'retry.max') },
-      // CORS of the gateway does not allow the header.
-      requireLeader: false,
+      requireLeader: true,
       isMonotonic: ordering === 'monotonic',
       observers,
     });
