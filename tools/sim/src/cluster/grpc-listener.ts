@@ -19,6 +19,8 @@ interface ServedCall {
 const OK = { code: StatusCode.Ok, details: '' };
 const GRACE_STEPS = 20;
 const GRACE_STEP_MS = 50;
+/** A member that is starting sends no handshake, and gRPC clients give up on that after at most this time. */
+const HANDSHAKE_MS = 20_000;
 
 /** The client address of a member or a proxy. Calls wait until it is given its methods. */
 export class GrpcListener {
@@ -61,6 +63,10 @@ export class GrpcListener {
   #accept(connection: Connection): void {
     this.#connections.set(connection, new Map());
     connection.onClose = () => this.#drop(connection);
+    if (this.#methods === undefined) {
+      const timer = this.#process.clock.after(HANDSHAKE_MS, () => this.#drop(connection));
+      this.#waiting.push(() => timer.cancel());
+    }
     connection.onMessage = (frame) => {
       if (this.#methods === undefined) this.#waiting.push(() => this.#take(connection, frame as ClientFrame));
       else this.#take(connection, frame as ClientFrame);
