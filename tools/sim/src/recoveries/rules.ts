@@ -191,7 +191,8 @@ export class Rules implements SiteEvents {
         this.except('A member is forced while others still run, or start later');
         continue;
       }
-      const isNew = isRestoredAlone(site) && history.last === undefined && !site.directory.isCopy;
+      const isFirstService = history.kind !== 'forced' && history.last === undefined && !site.directory.isCopy;
+      const isNew = isRestoredAlone(site) && isFirstService;
       const knows = isNew ? site.clusterFlags.some((flag) => flag.includes(other.peerUrl)) : lists(member!, other);
       if (!knows || this.isPartitioned || this.networkChangedMs > startedMs - CONTACT_MS) {
         this.except('The two sides do not reach each other');
