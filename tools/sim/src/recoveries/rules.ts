@@ -76,10 +76,12 @@ export class Rules implements SiteEvents {
     const { member } = process;
     const isRemoval = error instanceof MemberRemovedError;
     const identity = member?.membership.identity;
+    // A member that has no identity yet cannot tell who has removed it, and records nothing.
+    const isOwn = (each: Membership): boolean => identity === undefined || each.identity === identity;
     const isOwnRemoval =
-      identity !== undefined &&
-      this.#memberships.some((each) => each.identity === identity && each.isRemoved(member!.consensus.memberId));
-    if (isRemoval && isOwnRemoval && !error.rejoins) directory.wasTold = true;
+      member !== undefined &&
+      this.#memberships.some((each) => isOwn(each) && each.isRemoved(member.consensus.memberId));
+    if (isRemoval && isOwnRemoval && identity !== undefined && !error.rejoins) directory.wasTold = true;
     const mayHaveLostData = directory.isCopy || directory.history?.isRolledBack !== false;
     if (this.#serviceOf(process).firstAckMs !== undefined && !(isRemoval ? isOwnRemoval : mayHaveLostData)) {
       this.#world.fail('no stop by a stranger', `${name} was serving, and has stopped: ${error.message}`);
