@@ -95,3 +95,10 @@ it.each([
   }
   expect(watch.state).toContain(state);
 });
+
+it('a member that has applied its removal ends its watches, although it still believes in its leader', async () => {
+  const watch = member.open(rpc.WatchDefinition.methods.watch);
+  member.isRemoved = true;
+  member.availability.tick();
+  expect(await statesAfter(0, [watch])).toEqual([expect.stringContaining('fallen behind')]);
+});

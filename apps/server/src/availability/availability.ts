@@ -108,7 +108,7 @@ export class Availability implements MemberState {
     return this.#leaderlessElections;
   }
   get isBehind(): boolean {
-    return this.#lag.isBehind;
+    return this.#lag.isBehind || this.#member.consensus.isRemoved;
   }
   get isolatedSinceMs(): number | undefined {
     const { consensus } = this.#member;
@@ -137,7 +137,7 @@ export class Availability implements MemberState {
 
   /** Must be called every few seconds, because a watch without a leader ends by the passing of time alone. */
   tick(): void {
-    if (this.#leaderlessElections !== undefined) this.#review();
+    if (this.#leaderlessElections !== undefined || this.#member.consensus.isRemoved) this.#review();
   }
 
   /**

@@ -13,7 +13,7 @@ export interface MemberState {
   readonly hasEmergencyCompaction: boolean;
   /** For how many whole election timeouts it has had no leader; `undefined` while it has one. */
   readonly leaderlessElections: number | undefined;
-  /** It applies nothing, or has not caught up since, while another voter serves later data. */
+  /** It applies nothing, or has not caught up since, while another voter serves later data. Or it was removed. */
   readonly isBehind: boolean;
   /** Since when it has been out of contact, if it is one of several voters and has no leader: the others may have gone on. */
   readonly isolatedSinceMs: number | undefined;

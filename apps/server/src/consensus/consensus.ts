@@ -96,6 +96,11 @@ export class Consensus {
     return this.#dependencies.membership.member(this.memberId)?.isLearner === false;
   }
 
+  /** It has applied its own removal, and may still be waiting to learn whether it joins again. */
+  get isRemoved(): boolean {
+    return this.#dependencies.membership.isRemoved(this.memberId);
+  }
+
   /**
    * Whether clients must use another member, because the data of this one is corrupt or lost. The only voter has no
    * other to send them to, and none that could contradict it: it goes on serving what passes its checksums.

@@ -23,6 +23,7 @@ export class FakeMember {
   isOnlyVoter = false;
   hasLeader = true;
   isBehind = false;
+  isRemoved = false;
   applied = 0;
   readonly troubles: Set<TroubleKind> = new Set();
   /** A call waits for those that are present. */
@@ -44,6 +45,9 @@ export class FakeMember {
         },
         get isVoter() {
           return !self.isLearner;
+        },
+        get isRemoved() {
+          return self.isRemoved;
         },
         get isOnlyVoter() {
           return self.isOnlyVoter;
