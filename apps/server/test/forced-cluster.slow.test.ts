@@ -124,6 +124,14 @@ it.each([
   expect((await cluster.hashes()).size).toBe(1);
 });
 
+it('one of two voters that was told of its removal raises the revision, because the other has gone on', async () => {
+  const [cluster, forced] = await grown(2);
+  forced.disk.alter('/data/member/snap/removed.txt', () => new Uint8Array(0));
+  await recover(cluster);
+  expect(forced.running.store.revision).toBe(REVISION + BILLION);
+  expect(forced.disk.paths()).not.toContain('/data/member/snap/removed.txt');
+});
+
 describe.each(INTERRUPTIONS)('after a %s at any step', (how) => {
   const forced: ServerOptions = { ...OPTIONS, clustering: { ...OPTIONS.clustering, forceNewCluster: true } };
 

@@ -16,6 +16,7 @@ import {
   type RecoveredRaftLog,
   readForceRecord,
   removeForceRecord,
+  removeMark,
   writeForceRecord,
 } from '@kontiki/datadir';
 import type { RecoveryContext } from './context.js';
@@ -98,13 +99,20 @@ export class ForcedStart {
 
   /**
    * Removes the other members.
+   * @param wasRemoved  whether it has the mark. Its cluster has then gone on without it, even if they were a pair
    * @returns the log with which the member goes on
    * @throws DataDirError
    */
-  async apply({ log, raftLog, backend }: ForcedFiles, logged: LoggedMembers): Promise<RecoveredRaftLog> {
+  async apply(
+    { log, raftLog, backend }: ForcedFiles,
+    logged: LoggedMembers,
+    wasRemoved: boolean,
+  ): Promise<RecoveredRaftLog> {
     checkForceable(log, logged);
-    const bump = this.#bumpFor(logged.hasAllWrites);
+    const bump = this.#bumpFor(logged.hasAllWrites && !wasRemoved);
     if (bump !== undefined) await this.record(bump);
+    // After the record, which keeps what the mark means.
+    await removeMark(this.#context.dependencies.fileSystem, this.#snap, 'removed');
     const forced = await forceNewCluster(
       log,
       raftLog,

@@ -98,10 +98,7 @@ export async function startFromFiles(
   }
   if (decision.kind === 'refuse') throw refusalError(decision.refusal, paths, own);
   if (decision.kind === 'stay stopped') return { log, stoppedBy: decision.mark };
-  if (decision.kind === 'force') {
-    await removeMark(fileSystem, paths.snap, 'removed');
-    return { log: await force.apply(files, logged) };
-  }
+  if (decision.kind === 'force') return { log: await force.apply(files, logged, removed!) };
   if (facts.hasForceFlag && !files.isNew) {
     dependencies
       .logger('cluster')
