@@ -64,6 +64,12 @@ async function expectRefusal({ clientUrl }: ServerProcess, state: string): Promi
   expect(await read()).toContain(state);
 }
 
+/** As the refusal says, to keep their data. */
+async function restartAll(servers: ServerProcess[]): Promise<void> {
+  for (const server of servers) await server.kill();
+  await startAll(servers);
+}
+
 const valueAt = (server: ServerProcess): Promise<string> => ctl(server, 'get', 'key', '--print-value-only');
 
 it('it refuses clients while the members of its flags run, also after a kill, and never once it has served', async () => {
@@ -89,7 +95,7 @@ it('it refuses clients while the members of its flags run, also after a kill, an
   for (const server of others) await expectRefusal(server, 'identity_conflict');
   expect(await valueAt(first)).toBe('restored\n');
   await first.kill();
-  await others[0]!.ready();
+  await restartAll(others);
   await startAll([first]);
   expect([await valueAt(first), await valueAt(others[0]!)]).toEqual(['restored\n', 'current\n']);
 });
@@ -140,6 +146,7 @@ it('empty members refuse clients while a member that was restored alone is at th
   for (const server of others) await expectRefusal(server, 'identity_conflict');
   expect(await valueAt(first)).toBe('restored\n');
   await first.kill();
+  await restartAll(others);
   expect(await ctl(others[0]!, 'put', 'key', 'new')).toBe('OK\n');
   await first.startAgain();
   await expect.poll(() => first.log(), PATIENCE).toContain('cluster ID mismatch');
