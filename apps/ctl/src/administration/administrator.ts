@@ -1,10 +1,9 @@
 import { type DeepPartial, type MethodDefinition, rpc } from '@kontiki/proto';
 import { routeOf } from '../certificates/routes.js';
 import { checkAdminExpiry } from '../cluster-folder/admin-expiry.js';
-import { ClusterFolder } from '../cluster-folder/cluster-folder.js';
+import type { ClusterFolder } from '../cluster-folder/cluster-folder.js';
 import { ADMIN } from '../cluster-folder/names.js';
-import { type Invocation, inheritedFlags } from '../command-line/command.js';
-import { applyEnvironment } from '../command-line/environment.js';
+import type { Invocation } from '../command-line/command.js';
 import type { MemberUrls } from '../formats/member-address.js';
 import type { Host } from '../process/host.js';
 import { Log } from '../process/log.js';
@@ -12,24 +11,11 @@ import { CallError } from '../session/call-error.js';
 import { failedWith } from '../session/error-kinds.js';
 import { Session } from '../session/session.js';
 import { limitsOf, readTls, type Settings } from '../session/settings.js';
-import { CONNECTION_FLAGS, refuseFlags } from './flag-values.js';
 
 const RETRY_MS = 500;
 const MAX_RETRIES = 30;
 /** The client's own warning would advise flags that do not apply here. */
 const SILENT = new Log({ write: () => {} });
-
-/** The folder of `--dir`. It names the cluster, so of the variables only the limits count. */
-export function folderPathOf({ flags, command, host }: Invocation): string {
-  refuseFlags(flags, CONNECTION_FLAGS, `this command reaches the members of --dir as its ${ADMIN}`);
-  applyEnvironment(flags, inheritedFlags(command), host.env, [], new Log(host.stderr));
-  return flags.text('dir');
-}
-
-/** For a command that changes it. */
-export function openFolder(invocation: Invocation): Promise<ClusterFolder> {
-  return ClusterFolder.openToChange(folderPathOf(invocation));
-}
 
 /** For an attempt that has reached no member: a sentence, unless it went through SSH already. */
 export function tunnelHint(urls: readonly string[]): readonly string[] {

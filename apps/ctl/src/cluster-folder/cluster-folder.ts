@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
-import { readdir, readFile, rm } from 'node:fs/promises';
-import { join, resolve } from 'node:path';
+import { readdir, readFile, realpath, rm } from 'node:fs/promises';
+import { dirname, join, resolve } from 'node:path';
 import { decodeText } from '@kontiki/daemon/flags';
 import { readCertificates } from '@kontiki/daemon/tls';
 import { shellWord } from '@kontiki/diagnosis/shell';
@@ -100,6 +100,11 @@ export class ClusterFolder implements AsyncDisposable {
     return new ClusterFolder(path, state);
   }
 
+  /** The folder of a member's or client's file. @returns undefined if the file has been copied out of it */
+  static containing(file: string): Promise<ClusterFolder | undefined> {
+    return ClusterFolder.open(dirname(dirname(resolve(file)))).catch(() => undefined);
+  }
+
   /** Keeps other commands from changing it until it is disposed of. @throws Error if it is none, or in use */
   static async openToChange(path: string): Promise<ClusterFolder> {
     const folder = await ClusterFolder.open(path);
@@ -183,6 +188,11 @@ export class ClusterFolder implements AsyncDisposable {
   /** Creates a subfolder, which belongs to the owner of this folder also if root creates it. */
   async createFolder(name: string, files: Files): Promise<void> {
     await createFolder(this.at(name), files, await ownerFor(this.path));
+  }
+
+  /** Whether both are one directory, under whatever paths. */
+  async isSame(other: ClusterFolder): Promise<boolean> {
+    return (await realpath(this.path)) === (await realpath(other.path));
   }
 
   /** A path in it. */

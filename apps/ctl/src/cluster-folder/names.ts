@@ -2,6 +2,8 @@
  * The fixed names in a cluster folder.
  */
 
+/** The folder in the working directory, for commands without `--dir`. */
+export const DEFAULT_FOLDER = 'cluster';
 /** The common name of all members, and of nobody else. It is no user, so a member's certificate can read no key. */
 export const MEMBER_NAME = 'kontiki-member';
 /** The folder of the client that logs in as root. */

@@ -1,10 +1,10 @@
-import { openFolder } from '../../administration/administrator.js';
 import { renewDue } from '../../administration/auto-renew.js';
 import { deliver, needsDelivery } from '../../administration/delivery.js';
 import { lifetimeOf } from '../../administration/flag-values.js';
 import { ADMIN } from '../../cluster-folder/names.js';
 import type { Run } from '../../command-line/command.js';
 import { badArguments, Exit, ExitCode } from '../../process/exit.js';
+import { openFolder } from '../chosen-folder.js';
 import { contextOf } from '../folder-context.js';
 
 export const autoRenew: Run = async (invocation) => {

@@ -1,4 +1,3 @@
-import { folderPathOf } from '../../administration/administrator.js';
 import { checkEndpoints } from '../../administration/cert-check/check-endpoints.js';
 import { checkPath } from '../../administration/cert-check/check-files.js';
 import { checkFolder } from '../../administration/cert-check/check-folder.js';
@@ -13,6 +12,7 @@ import { badArguments, Exit, ExitCode } from '../../process/exit.js';
 import { Log } from '../../process/log.js';
 import { endpointsOf } from '../../session/discovery.js';
 import { credentialsOf, limitsOf, readTls, tlsFlagsOf } from '../../session/settings.js';
+import { folderPathOf, loadedFolder } from '../chosen-folder.js';
 import { openTunnel } from '../tunnel.js';
 
 export const check: Run = async (invocation) => {
@@ -22,9 +22,9 @@ export const check: Run = async (invocation) => {
     await checkArguments(invocation, report);
   } else {
     refuseFlags(flags, ['host', 'usage'], 'it is about the files of the arguments');
-    if (meansFolder(invocation)) {
+    if (await meansFolder(invocation)) {
       refuseFlags(flags, ['cluster'], 'all members of the folder are checked');
-      const folder = await ClusterFolder.open(folderPathOf(invocation));
+      const folder = await ClusterFolder.open(await folderPathOf(invocation));
       await using _tunnel = await openTunnel(invocation, folder);
       await checkFolder(invocation, folder, report);
     } else {
@@ -37,10 +37,15 @@ export const check: Run = async (invocation) => {
 };
 
 /** Whether nothing names another cluster than the one of the folder. */
-function meansFolder({ flags, host: { env } }: Invocation): boolean {
+async function meansFolder(invocation: Invocation): Promise<boolean> {
+  const {
+    flags,
+    host: { env },
+  } = invocation;
   if (flags.isSet('dir')) return true;
+  if (CONNECTION_FLAGS.some((name) => flags.isSet(name))) return false;
   const path = flags.text('dir');
-  if (!ClusterFolder.exists(path) || CONNECTION_FLAGS.some((name) => flags.isSet(name))) return false;
+  if (!ClusterFolder.exists(path)) return !flags.isOn('cluster') && (await loadedFolder(invocation)) !== undefined;
   const caFile = env['ETCDCTL_CACERT'];
   return caFile ? isInside(caFile, path) : !env['ETCDCTL_ENDPOINTS'];
 }

@@ -1,5 +1,4 @@
 import { shellWord } from '@kontiki/diagnosis/shell';
-import { openFolder } from '../../administration/administrator.js';
 import { lastDelivery } from '../../administration/delivery.js';
 import { CONNECTION_FLAGS, lifetimeOf, refuseFlags } from '../../administration/flag-values.js';
 import { issueClient, issueFiles, type Subject } from '../../administration/issue-client.js';
@@ -9,6 +8,7 @@ import { ADMIN } from '../../cluster-folder/names.js';
 import type { Invocation, Run } from '../../command-line/command.js';
 import { parseHost } from '../../formats/member-address.js';
 import { badArguments } from '../../process/exit.js';
+import { openFolder } from '../chosen-folder.js';
 import { contextOf } from '../folder-context.js';
 
 export const issue: Run = async (invocation) => {

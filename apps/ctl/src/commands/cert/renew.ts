@@ -1,4 +1,3 @@
-import { openFolder } from '../../administration/administrator.js';
 import { CONNECTION_FLAGS, lifetimeOf, refuseFlags, usagesOf } from '../../administration/flag-values.js';
 import { givenAuthority, renewedAuthority } from '../../administration/open-authority.js';
 import { renewFiles } from '../../administration/renew-files.js';
@@ -10,6 +9,7 @@ import { absenceRemedy, absentClients } from '../../cluster-folder/issued-logins
 import type { Invocation, Run } from '../../command-line/command.js';
 import { parseHost } from '../../formats/member-address.js';
 import { badArguments } from '../../process/exit.js';
+import { openFolder } from '../chosen-folder.js';
 import { contextOf } from '../folder-context.js';
 
 const ADDING = ['add-host', 'add-usage'];

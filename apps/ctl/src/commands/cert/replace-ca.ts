@@ -1,4 +1,3 @@
-import { openFolder } from '../../administration/administrator.js';
 import { refuseFlags } from '../../administration/flag-values.js';
 import { nextAuthority } from '../../administration/open-authority.js';
 import {
@@ -9,6 +8,7 @@ import {
 } from '../../administration/replace-ca.js';
 import { obstaclesToFinish, obstaclesToSwitch } from '../../administration/replacement-checks.js';
 import type { Run } from '../../command-line/command.js';
+import { openFolder } from '../chosen-folder.js';
 import { contextOf } from '../folder-context.js';
 
 const RESTART_ETCD = 'Restart members of etcd one at a time; Kontiki needs no restart.';

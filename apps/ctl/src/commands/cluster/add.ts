@@ -1,9 +1,9 @@
 import { addMember } from '../../administration/add-member.js';
-import { openFolder } from '../../administration/administrator.js';
 import { startCommand } from '../../cluster-folder/folder-files.js';
 import type { Run } from '../../command-line/command.js';
 import { checkFinished } from '../../deploy/folder/progress-files.js';
 import { parseMember } from '../../formats/member-address.js';
+import { openFolder } from '../chosen-folder.js';
 import { contextOf } from '../folder-context.js';
 
 export const add: Run = async (invocation) => {

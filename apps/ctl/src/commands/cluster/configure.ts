@@ -1,6 +1,6 @@
-import { openFolder } from '../../administration/administrator.js';
 import { configureMembers } from '../../administration/configure-members.js';
 import type { Run } from '../../command-line/command.js';
+import { openFolder } from '../chosen-folder.js';
 
 export const configure: Run = async (invocation) => {
   const { stdout } = invocation.host;

@@ -23,7 +23,7 @@ export const deploy: Run = async (invocation) => {
   const plan = await runDeployment(site, wanted, options);
   if (plan.left.length > 0)
     throw new Error(['not everything matches the folder.', ...plan.left.map((each) => `${each}.`)].join('\n'));
-  host.stdout.write(`${conclusion(invocation, plan)}\n`);
+  host.stdout.write(`${conclusion(invocation, folder.path, plan)}\n`);
 };
 
 function optionsOf({ args, flags }: Invocation): DeployOptions {
@@ -46,9 +46,9 @@ function optionsOf({ args, flags }: Invocation): DeployOptions {
   };
 }
 
-function conclusion({ flags }: Invocation, { steps }: Plan): string {
+function conclusion({ flags }: Invocation, path: string, { steps }: Plan): string {
   if (steps.length === 0) return 'Nothing to do: the machines match the folder.';
   if (flags.isOn('dry-run')) return DRY_RUN_NOTE;
   if (flags.isOn('files-only')) return 'The files are copied. Nothing was started or restarted.';
-  return `The machines match the folder. Keep a copy of ${flags.text('dir')} in a safe place.`;
+  return `The machines match the folder. Keep a copy of ${path} in a safe place.`;
 }

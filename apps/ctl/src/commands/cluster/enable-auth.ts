@@ -1,6 +1,7 @@
-import { Administrator, openFolder } from '../../administration/administrator.js';
+import { Administrator } from '../../administration/administrator.js';
 import { enableAuthentication } from '../../administration/enable-authentication.js';
 import type { Run } from '../../command-line/command.js';
+import { openFolder } from '../chosen-folder.js';
 import { openTunnel } from '../tunnel.js';
 
 /** The members may have been started a moment ago. */

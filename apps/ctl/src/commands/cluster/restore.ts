@@ -2,8 +2,8 @@ import { refuseFlags } from '../../administration/flag-values.js';
 import { pointOf } from '../../backup/locations/open.js';
 import { isRelativePoint } from '../../backup/read/point.js';
 import { checkAdminExpiry } from '../../cluster-folder/admin-expiry.js';
-import type { ClusterFolder } from '../../cluster-folder/cluster-folder.js';
-import { BACKUP } from '../../cluster-folder/names.js';
+import { ClusterFolder } from '../../cluster-folder/cluster-folder.js';
+import { BACKUP, DEPLOYMENTS_FILE } from '../../cluster-folder/names.js';
 import type { Invocation, Run } from '../../command-line/command.js';
 import type { Flags } from '../../command-line/flag.js';
 import { checkFinished, readProgress, removeProgress, unfinishedError } from '../../deploy/folder/progress-files.js';
@@ -13,12 +13,13 @@ import { DISCARDS, parseOldDataName, wayBackFileOf } from '../../deploy/plan/way
 import { runRestore } from '../../deploy/run/restore.js';
 import { removeFile } from '../../files/durable-files.js';
 import { badArguments } from '../../process/exit.js';
+import { applyFolderFlags, folderPathOf } from '../chosen-folder.js';
 import { openSource, requestOf } from './restore-source.js';
 import {
   checkBackupRuns,
   commandLine,
   DRY_RUN_NOTE,
-  openFolderOf,
+  openFolderAt,
   openSiteOf,
   readCheckedFolder,
   replacementsOf,
@@ -29,7 +30,7 @@ export const restore: Run = async (invocation) => {
   const say = (lines: readonly string[]): void => host.stdout.write(`${lines.join('\n')}\n`);
   checkFlags(flags);
   const replacements = replacementsOf(flags);
-  await using folder = await openFolderOf(invocation);
+  await using folder = await openFolderAt(invocation, await targetPathOf(invocation));
   const earlier = await readProgress(folder, 'restore');
   if (flags.isOn('give-up')) {
     if (earlier === undefined) return say(['No restore is unfinished.']);
@@ -66,6 +67,15 @@ export const restore: Run = async (invocation) => {
   ]);
   checkBackupRuns('restore', problems);
 };
+
+/** A drill fills the empty machines of a new folder. That folder has no cluster yet which could contradict the endpoints. */
+async function targetPathOf(invocation: Invocation): Promise<string> {
+  const { flags } = invocation;
+  const isNew = flags.isSet('dir') && !(await ClusterFolder.open(flags.text('dir'))).has(DEPLOYMENTS_FILE);
+  if (!isNew || flags.isOn('replace-data')) return folderPathOf(invocation);
+  applyFolderFlags(invocation);
+  return flags.text('dir');
+}
 
 /** The words of this run without `--dry-run`. @param point  replaces the value of `--at` */
 function wordsFor({ host }: Invocation, point: string | undefined): string[] {

@@ -2,7 +2,6 @@
  * The flags that `cluster deploy`, `remove`, `restore` and `recover` share.
  */
 import { shellWord } from '@kontiki/diagnosis/shell';
-import { folderPathOf } from '../../administration/administrator.js';
 import { refuseFlags } from '../../administration/flag-values.js';
 import { ClusterFolder } from '../../cluster-folder/cluster-folder.js';
 import type { Invocation } from '../../command-line/command.js';
@@ -11,12 +10,16 @@ import { type FolderContents, readPackage, readWanted } from '../../deploy/folde
 import type { DeployOptions, Service } from '../../deploy/plan/model.js';
 import { openSite, type Site } from '../../deploy/run/site.js';
 import { limitsOf } from '../../session/settings.js';
+import { folderPathOf } from '../chosen-folder.js';
 import { checkBackupFlags } from './backup-flags.js';
 
 export const DRY_RUN_NOTE = 'Nothing was changed, because of --dry-run.';
 
-export function openFolderOf(invocation: Invocation): Promise<ClusterFolder> {
-  const path = folderPathOf(invocation);
+export async function openFolderOf(invocation: Invocation): Promise<ClusterFolder> {
+  return openFolderAt(invocation, await folderPathOf(invocation));
+}
+
+export function openFolderAt(invocation: Invocation, path: string): Promise<ClusterFolder> {
   return invocation.flags.isOn('dry-run') ? ClusterFolder.open(path) : ClusterFolder.openToChange(path);
 }
 

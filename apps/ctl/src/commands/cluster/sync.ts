@@ -1,5 +1,6 @@
-import { Administrator, openFolder } from '../../administration/administrator.js';
+import { Administrator } from '../../administration/administrator.js';
 import type { Run } from '../../command-line/command.js';
+import { openFolder } from '../chosen-folder.js';
 import { openTunnel } from '../tunnel.js';
 
 export const sync: Run = async (invocation) => {
