@@ -5,6 +5,7 @@
  * @packageDocumentation
  */
 export { unlessAborted } from './async/cancellation.js';
+export { readStream, type StreamRead } from './calls/read-stream.js';
 export { endpointOf, serverNameOf, socketAddressOf } from './endpoints/endpoint.js';
 export { keepAlive } from './lease/keep-alive.js';
 export { createClientWithSetting } from './private-setting.js';

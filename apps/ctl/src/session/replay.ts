@@ -1,8 +1,9 @@
-import { type DeepPartial, kv, rpc } from '@kontiki/proto';
+import type { MessageStream } from '@kontiki/client';
+import { type DeepPartial, errors, kv, rpc } from '@kontiki/proto';
 import { fromLatin1, toLatin1 } from '@kontiki/std';
 import { systemClock } from '@kontiki/std/node';
 import type { History, KeyChange, KeyRange, Watched } from '@kontiki/transfer';
-import { CallError, toCallError } from './call-error.js';
+import { CallError } from './call-error.js';
 import { endpointUrl } from './endpoint-url.js';
 import { get, parseJson } from './http.js';
 import type { Session } from './session.js';
@@ -24,7 +25,7 @@ const EARLY_PROGRESS = /^3\.([0-3]\.|4\.([12]?\d|30)\b|5\.(\d|1[0-2])\b)/;
 export function historyOf(session: Session, limited: { readonly timeoutMs: number }): History {
   let version: Promise<string | undefined> | undefined;
   return {
-    watch: (range, first) => resumingWatch(session, range, first),
+    watch: (range, first) => resumingWatch(session, range, first, limited),
     async hasExactProgress() {
       version ??= readVersion(session, limited);
       return !EARLY_PROGRESS.test((await version) ?? '3.0.0');
@@ -38,37 +39,36 @@ async function readVersion(session: Session, limited: { readonly timeoutMs: numb
   // Older releases of etcd tell their status to root only.
   const { endpoints, tls } = session.settings;
   const signal = AbortSignal.timeout(limited.timeoutMs);
-  for (const endpoint of endpoints) {
+  const ask = async (endpoint: string): Promise<string | undefined> => {
     const { body } = await get(endpointUrl(endpoint, tls !== undefined), '/version', tls?.(), { signal });
-    if (body !== undefined) return (parseJson(body) as { readonly etcdserver?: string } | undefined)?.etcdserver;
-  }
-  return undefined;
+    if (body === undefined) throw new Error('no response');
+    return (parseJson(body) as { readonly etcdserver?: string } | undefined)?.etcdserver;
+  };
+  return Promise.any(endpoints.map(ask)).catch(() => undefined);
 }
 
-/** A member that is behind, or has no quorum, sends its watches away. This one goes on at the next endpoint. */
-async function* resumingWatch(session: Session, range: KeyRange, first: number): AsyncGenerator<Watched, void> {
+/** If an endpoint fails, the watch continues at another one, after the last change that it has passed on. */
+function resumingWatch(
+  session: Session,
+  range: KeyRange,
+  first: number,
+  { timeoutMs }: { readonly timeoutMs: number },
+): AsyncGenerator<Watched, void> {
   // The last revision that was passed on, and how many of its changes.
   let [revision, count] = [first, 0];
-  for (let failures = 0; ; failures++) {
+  async function* read(stream: MessageStream): AsyncGenerator<Watched, void> {
     let repeated = count;
-    try {
-      for await (const watched of watch(session, range, revision)) {
-        const changes = watched.changes.slice(repeated);
-        repeated -= watched.changes.length - changes.length;
-        for (const change of changes) {
-          [revision, count, failures] = [change.revision, change.revision === revision ? count + 1 : 1, 0];
-        }
-        yield { ...watched, changes };
-      }
-    } catch (error) {
-      const isSentAway = error instanceof CallError && error.description.endsWith('use another member');
-      if (!isSentAway || failures >= session.settings.endpoints.length) throw error;
+    for await (const watched of watch(stream, range, revision)) {
+      const changes = watched.changes.slice(repeated);
+      repeated -= watched.changes.length - changes.length;
+      for (const change of changes) [revision, count] = [change.revision, change.revision === revision ? count + 1 : 1];
+      yield { ...watched, changes };
     }
   }
+  return session.read({ path: WATCH, timeoutMs, read, isProgress: ({ changes }) => changes.length > 0 });
 }
 
-async function* watch({ client }: Session, { from, end }: KeyRange, first: number): AsyncGenerator<Watched, void> {
-  const stream = await client.stream(WATCH).catch((error: unknown) => Promise.reject(toCallError(error)));
+async function* watch(stream: MessageStream, { from, end }: KeyRange, first: number): AsyncGenerator<Watched, void> {
   const send = (request: DeepPartial<rpc.WatchRequest>): boolean =>
     stream.send(rpc.WatchRequest.encode(rpc.WatchRequest.create(request)).finish());
   const range = { key: fromLatin1(from), rangeEnd: fromLatin1(end) };
@@ -103,12 +103,12 @@ async function* watch({ client }: Session, { from, end }: KeyRange, first: numbe
       isReceiving = true;
     }
   } catch (error) {
-    if (silentMs < SILENCE_MS) throw error instanceof CallError ? error : toCallError(error);
+    if (silentMs < SILENCE_MS) throw error;
   } finally {
     timer.cancel();
-    stream.cancel();
   }
-  throw new CallError(SILENT);
+  // With this status, another endpoint is tried: an etcd member without a quorum is silent too.
+  throw Object.assign(new CallError(SILENT), { grpcCode: errors.GrpcCode.Unavailable });
 }
 
 /** The result shares no memory with the response. */

@@ -1,5 +1,5 @@
 import type { Client, KeepaliveOptions, MessageStream } from '@kontiki/client';
-import { createClientWithSetting } from '@kontiki/client/internal';
+import { createClientWithSetting, readStream, type StreamRead } from '@kontiki/client/internal';
 import { OPERATOR_SETTING } from '@kontiki/daemon/net';
 import { type DeepPartial, kontiki, type MethodDefinition, rpc } from '@kontiki/proto';
 import { routeOf } from '../certificates/routes.js';
@@ -34,8 +34,15 @@ const READS: ReadonlySet<string> = new Set(
     rpc.AuthDefinition.methods.roleList,
     kontiki.UsageDefinition.methods.measure,
     kontiki.QuotasDefinition.methods.list,
+    kontiki.ClientsDefinition.methods.authors,
   ].map(({ path }) => path),
 );
+
+function isRead(path: string, request: unknown): boolean {
+  if (path !== rpc.KVDefinition.methods.txn.path) return READS.has(path);
+  const { success = [], failure = [] } = request as DeepPartial<rpc.TxnRequest>;
+  return [...success, ...failure].every((operation) => operation.request?.$case === 'requestRange');
+}
 
 export interface CallOptions {
   /** Default: none, as for commands that etcdctl gives no limit. */
@@ -76,7 +83,7 @@ export class Session implements AsyncDisposable {
   async call<Request, Response>(
     method: MethodDefinition<Request, Response>,
     request: DeepPartial<Request>,
-    { timeoutMs = FOREVER_MS, endpoint, signal, isRepeatable = READS.has(method.path) }: CallOptions = {},
+    { timeoutMs = FOREVER_MS, endpoint, signal, isRepeatable = isRead(method.path, request) }: CallOptions = {},
   ): Promise<Response> {
     const message = method.requestType.encode(method.requestType.create(request)).finish();
     const { maxRequestBytes, maxResponseBytes } = this.settings;
@@ -96,7 +103,17 @@ export class Session implements AsyncDisposable {
     return method.responseType.decode(response);
   }
 
-  /** @throws CallError */
+  /** Reads a stream from any endpoint that serves it. @throws CallError */
+  async *read<Item>(options: StreamRead<Item>): AsyncGenerator<Item, void> {
+    const { connection, endpoints } = this.client;
+    try {
+      yield* readStream(connection.calls, endpoints.length, options);
+    } catch (error) {
+      throw error instanceof CallError ? error : this.failure(error, options.path);
+    }
+  }
+
+  /** Opens a stream once, for a session with a single endpoint. Others use {@link read}. @throws CallError */
   async stream(path: string, { timeoutMs }: Pick<CallOptions, 'timeoutMs'> = {}): Promise<MessageStream> {
     try {
       const signal = timeoutMs === undefined ? undefined : AbortSignal.timeout(Math.max(timeoutMs, 1));

@@ -1,8 +1,8 @@
+import type { MessageStream } from '@kontiki/client';
 import { type DeepPartial, rpc } from '@kontiki/proto';
 import type { Run } from '../../command-line/command.js';
 import type { Flags } from '../../command-line/flag.js';
 import { badArguments, Exit, ExitCode } from '../../process/exit.js';
-import { toCallError } from '../../session/call-error.js';
 import { isSerializable } from '../../session/consistency.js';
 import { showHint } from '../../session/explain.js';
 import type { Session } from '../../session/session.js';
@@ -96,11 +96,11 @@ async function streamRange(
   timeoutMs: number,
 ): Promise<rpc.RangeResponse> {
   const { path, requestType, responseType } = rpc.KVDefinition.methods.rangeStream;
-  const stream = await session.stream(path, { timeoutMs });
-  stream.send(requestType.encode(requestType.create(request)).finish());
-  stream.end();
-  let whole = rpc.RangeResponse.create();
-  try {
+  /** Yields the response as far as it has arrived. */
+  async function* read(stream: MessageStream): AsyncGenerator<rpc.RangeResponse, void> {
+    stream.send(requestType.encode(requestType.create(request)).finish());
+    stream.end();
+    let whole = rpc.RangeResponse.create();
     for (let messages = await stream.receive(); messages !== undefined; messages = await stream.receive()) {
       for (const message of messages) {
         const part = responseType.decode(message).rangeResponse;
@@ -109,9 +109,11 @@ async function streamRange(
         for (const pair of part.kvs) whole.kvs.push(pair);
         whole = { header, kvs: whole.kvs, more: more || whole.more, count: count || whole.count };
       }
+      yield whole;
     }
-  } catch (error) {
-    throw toCallError(error);
   }
-  return whole;
+  let response = rpc.RangeResponse.create();
+  const signal = AbortSignal.timeout(Math.max(timeoutMs, 1));
+  for await (const soFar of session.read({ path, timeoutMs, signal, read })) response = soFar;
+  return response;
 }

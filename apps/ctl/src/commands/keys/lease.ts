@@ -1,4 +1,4 @@
-import { isEtcdError } from '@kontiki/client';
+import { isEtcdError, type MessageStream } from '@kontiki/client';
 import { keepAlive as keepLeaseAlive } from '@kontiki/client/internal';
 import { rpc } from '@kontiki/proto';
 import type { Run } from '../../command-line/command.js';
@@ -62,8 +62,9 @@ export const keepAlive: Run = async (invocation) => {
   if (args.length !== 1) throw badArguments('lease keep-alive command needs lease ID as argument');
   const id = parseLeaseId(args[0]!);
   if (flags.isOn('once')) {
-    return withSession(invocation, async ({ session, print }) => {
-      print.show('leaseKeepAlive', { response: await renewOnce(session, id).catch(exitWith(ExitCode.BadConnection)) });
+    return withSession(invocation, async ({ session, print, limited }) => {
+      const response = await renewOnce(session, id, limited.timeoutMs).catch(exitWith(ExitCode.BadConnection));
+      print.show('leaseKeepAlive', { response });
     });
   }
   await withLongSession(invocation, async ({ session, print, log }) => {
@@ -92,11 +93,12 @@ export const keepAlive: Run = async (invocation) => {
 };
 
 /** @throws CallError when there is no such lease, or no answer */
-async function renewOnce(session: Session, id: bigint): Promise<rpc.LeaseKeepAliveResponse> {
-  const { path } = methods.leaseKeepAlive;
-  const stream = await session.stream(path);
-  stream.send(rpc.LeaseKeepAliveRequest.encode({ ID: id }).finish());
-  const [message] = (await stream.receive().catch((error) => Promise.reject(session.failure(error, path)))) ?? [];
+async function renewOnce(session: Session, id: bigint, timeoutMs: number): Promise<rpc.LeaseKeepAliveResponse> {
+  async function* read(stream: MessageStream): AsyncGenerator<Uint8Array, void> {
+    stream.send(rpc.LeaseKeepAliveRequest.encode({ ID: id }).finish());
+    yield* (await stream.receive()) ?? [];
+  }
+  const [message] = await Array.fromAsync(session.read({ path: methods.leaseKeepAlive.path, timeoutMs, read }));
   if (message === undefined) throw new CallError('the server has ended the stream');
   const response = rpc.LeaseKeepAliveResponse.decode(message);
   if (response.TTL <= 0) throw CallError.of('LeaseNotFound');
