@@ -26,6 +26,7 @@ export interface ChildOptions {
   readonly descriptors: readonly number[];
   /** Whether this process ignores SIGHUP. */
   readonly ignoresHangup: boolean;
+  /** Where a shell starts the command, this is called before the shell gets it. */
   readonly onSpawn?: (pid: number) => void;
 }
 
@@ -36,7 +37,6 @@ export async function runChild(command: readonly string[], options: ChildOptions
   return new Promise((resolve, reject) => {
     const [program = ''] = command;
     const child = start(command, options, spawnProgram);
-    if (child.pid !== undefined) options.onSpawn?.(child.pid);
     child
       .on('error', (error: NodeJS.ErrnoException) =>
         reject(error.code === 'ENOENT' && !program.includes('/') ? notFound(program) : error),
@@ -47,6 +47,10 @@ export async function runChild(command: readonly string[], options: ChildOptions
 
 function start(command: readonly string[], options: ChildOptions, spawnProgram: typeof spawn): ChildProcess {
   const [program = '', ...args] = command;
+  const reported = (child: ChildProcess): ChildProcess => {
+    if (child.pid !== undefined) options.onSpawn?.(child.pid);
+    return child;
+  };
   const stdio: (IOType | number)[] = [options.isInteractive ? 'inherit' : 'ignore', 'inherit', 'inherit'];
   for (const fd of options.descriptors) stdio[fd] = fd;
   const streams = Array.from(stdio, (stream) => stream ?? 'ignore');
@@ -54,11 +58,11 @@ function start(command: readonly string[], options: ChildOptions, spawnProgram: 
   const ignoresHangup = options.ignoresHangup && expectsHangup();
   const needsShell = ignoresHangup || [...command, ...Object.entries(env).flat()].some((text) => RAW_BYTE.test(text));
   if (!needsShell || options.isInteractive || process.platform === 'win32') {
-    return spawnProgram(program, args, { env: { ...process.env, ...options.env }, stdio: streams });
+    return reported(spawnProgram(program, args, { env: { ...process.env, ...options.env }, stdio: streams }));
   }
   if (!isExecutable(SHELL)) throw new Error(`${SHELL} is needed under nohup, and for bytes that are not UTF-8`);
   checkExecutable(program, env['PATH']);
-  const shell = spawn(SHELL, ['-s'], { env: {}, stdio: ['pipe', ...streams.slice(1)] });
+  const shell = reported(spawn(SHELL, ['-s'], { env: {}, stdio: ['pipe', ...streams.slice(1)] }));
   // A shell that has ended is reported by its exit code.
   shell.stdin?.on('error', () => {}).end(toBytes(scriptFor(command, env, ignoresHangup)));
   return shell;

@@ -28,6 +28,8 @@ export interface ExecuteOptions {
   readonly isInteractive?: boolean;
   /** When the signal aborts, the program and its descendants are asked to exit, and are killed after `graceMs`. */
   readonly stop?: { readonly signal: AbortSignal; readonly graceMs: number };
+  /** The program and its descendants are killed if this process is. */
+  readonly isGuarded?: boolean;
 }
 
 /** Of a value, a line or a transaction on standard input: far more than servers accept by default. */

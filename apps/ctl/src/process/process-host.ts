@@ -7,6 +7,7 @@ import { encodingOf } from '@kontiki/std/internal';
 import type { ProcessSignals } from '@kontiki/std/node';
 import { toText } from '../formats/text.js';
 import { runChild } from './child-program.js';
+import { guardCommand } from './command-guard.js';
 import { badArguments, inputTooLarge } from './exit.js';
 import { type Host, type Input, MAX_INPUT_BYTES } from './host.js';
 import { inheritedDescriptors } from './inherited-descriptors.js';
@@ -30,13 +31,15 @@ export function processHost(signals: ProcessSignals): Host {
     sleep: (milliseconds) => delay(milliseconds, undefined, { ref: true }),
     // A command must not outlive the process that keeps its lock.
     onInterrupt: (listener) => signals.onStop(listener, () => children === 0),
-    execute: async (command, env, { isInteractive = false, stop } = {}) => {
+    execute: async (command, env, { isInteractive = false, isGuarded = false, stop } = {}) => {
+      using guard = isGuarded ? guardCommand(warnOfNoGuard) : undefined;
       children++;
       const { ignoresHangup } = signals;
       let pid: number | undefined;
       let stopped: Promise<void> | undefined;
       const onSpawn = (started: number): void => {
         pid = started;
+        guard?.track(pid);
         if (stop?.signal.aborted) onStop();
       };
       const onStop = (): void => {
@@ -44,7 +47,13 @@ export function processHost(signals: ProcessSignals): Host {
       };
       stop?.signal.addEventListener('abort', onStop);
       try {
-        return await runChild(command, { env, isInteractive, descriptors, ignoresHangup, onSpawn });
+        return await runChild(command, {
+          env: { ...env, ...guard?.env },
+          isInteractive,
+          descriptors,
+          ignoresHangup,
+          onSpawn,
+        });
       } finally {
         stop?.signal.removeEventListener('abort', onStop);
         await stopped;
@@ -52,6 +61,10 @@ export function processHost(signals: ProcessSignals): Host {
       }
     },
   };
+}
+
+function warnOfNoGuard({ message }: Error): void {
+  process.stderr.write(`Warning: the command keeps running if this program is killed (${message}): install /bin/sh\n`);
 }
 
 function warnOfSurvivors({ message }: Error): void {

@@ -92,6 +92,37 @@ describe.runIf(process.platform === 'linux')('kontikictl', () => {
     expect(output()).toMatch(/asked.*Error: session expired/s);
   });
 
+  it.each([
+    ['at its start', 'kill -9 $PPID; exec sleep 600', ''],
+    ['at its start under nohup', 'kill -9 $PPID; exec sleep 600', 'nohup'],
+    [
+      'while it starts processes',
+      '(while :; do (sleep 600; :) & sleep 0.01; done) & sleep 0.3; kill -9 $PPID; wait',
+      '',
+    ],
+    [
+      'after its command has dropped its variables',
+      'exec env -i sh -c "sleep 600 & sleep 0.3; kill -9 $PPID; wait"',
+      '',
+    ],
+    ['with its process group', 'setsid sleep 600 & sleep 0.3; kill -9 0', ''],
+    [
+      'while it stops the command of a lost lock',
+      '(trap "" TERM; "$CTL" del "$ETCD_LOCK_KEY"; while kill -0 $$; do sleep 0.05; done; kill -9 $PPID; sleep 600) & wait',
+      '',
+    ],
+  ])('leaves no process of the command if it is killed %s', async (name, script, wrapper) => {
+    const { child, ended } = bash(`exec ${wrapper} "$CTL" lock --ttl=60 '${name}' -- sh -c '${script}'`);
+    onTestFinished(() => void spawnSync('kill', ['-KILL', '--', `-${child.pid}`]));
+    // The pipes close only when every process has ended.
+    expect(await ended).toEqual([null, 'SIGKILL']);
+  });
+
+  it('does not kill what a command has left running when it ends', async () => {
+    const command = `sh -c '(until [ -e released ]; do sleep 0.1; done; echo alive) &'`;
+    expect(await outputOf(`"$CTL" lock job -- ${command}; sleep 0.5; touch released`)).toBe('alive\n');
+  });
+
   it.each(['put key </dev/zero', 'txn </dev/zero', 'get key --cacert /dev/zero'])(
     'stops reading at %s',
     async (words) => {

@@ -24,7 +24,8 @@ export const lock: Run = async (invocation) => {
       const { key, createRevision, lost } = held;
       checkKept(lost);
       const env = { ETCD_LOCK_KEY: toText(key), ETCD_LOCK_REV: String(createRevision) };
-      const code = await host.execute(command, env, { stop: { signal: lost, graceMs } }).catch((error: Error) => {
+      const options = { stop: { signal: lost, graceMs }, isGuarded: true };
+      const code = await host.execute(command, env, options).catch((error: Error) => {
         throw new Exit(ExitCode.Error, error.message);
       });
       await confirmKept(held, connected);
