@@ -179,7 +179,7 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       '@peculiar/x509': ['certificates/signing.ts'],
       // Its peer dependencies, which Yarn does not install by itself.
       '@peculiar/asn1-schema': [],
-      asn1js: ['certificates/pkcs12.ts'],
+      asn1js: ['certificates/pkcs12.ts', 'certificates/signing.ts'],
       pkijs: ['certificates/pkcs12.ts'],
       '@smithy/core': ['backup/storage/s3-client.ts'],
       'age-encryption': ['backup/storage/age.ts'],

@@ -6,10 +6,12 @@ import { type KeyObject, randomBytes, webcrypto, X509Certificate } from 'node:cr
 import { isIP } from 'node:net';
 import type { Purpose } from '@kontiki/daemon/tls';
 import * as x509 from '@peculiar/x509';
+import { fromBER, OctetString, type Sequence } from 'asn1js';
 import { isIssuedBy } from './chain.js';
 
 /** Certificates are valid from so long ago, because the clock of a member may be behind, even by a time zone. */
 export const BACKDATED_MS = 86_400_000;
+const SEQUENCE_TAG = 0x30;
 const HASH_BY_CURVE: Readonly<Record<string, readonly [curve: string, hash: string]>> = {
   prime256v1: ['P-256', 'SHA-256'],
   secp384r1: ['P-384', 'SHA-384'],
@@ -58,8 +60,8 @@ export function signLeaf(
   const extensions = [
     new x509.BasicConstraintsExtension(false, undefined, true),
     new x509.KeyUsagesExtension(x509.KeyUsageFlags.digitalSignature, true),
-    usagesExtension([], leaf.usages),
-    ...(leaf.hosts.length === 0 ? [] : [hostsExtension([], leaf.hosts)]),
+    usagesExtension(leaf.usages),
+    ...(leaf.hosts.length === 0 ? [] : [hostsExtension(leaf.hosts)]),
   ];
   return sign({ subject: nameOf(leaf.subject), publicKey: leaf.publicKey, extensions }, signer, untilMs);
 }
@@ -81,12 +83,13 @@ export function signAgain(
   const extensions = all.flatMap((each): readonly x509.Extension[] => {
     if (each instanceof x509.AuthorityKeyIdentifierExtension) return [];
     if (each instanceof x509.SubjectKeyIdentifierExtension && newKey !== undefined) return [];
-    if (each instanceof x509.ExtendedKeyUsageExtension) return [usagesExtension(each.usages, added?.usages ?? [])];
+    if (each instanceof x509.ExtendedKeyUsageExtension) return [extended(each, usagesExtension(added?.usages ?? []))];
     return each instanceof x509.SubjectAlternativeNameExtension && added?.hosts.length ? [] : [each];
   });
   if (added?.hosts.length) {
-    const names = all.find((each) => each instanceof x509.SubjectAlternativeNameExtension)?.names.toJSON() ?? [];
-    extensions.push(hostsExtension(names, added.hosts));
+    const names = all.find((each) => each instanceof x509.SubjectAlternativeNameExtension);
+    const hosts = hostsExtension(added.hosts);
+    extensions.push(extended(names ?? hosts, hosts));
   }
   const isSelfSigned = old.publicKey.equals(signer.certificate.publicKey);
   // Strict verifiers want these of a CA, and `openssl req -x509` leaves out the key usage.
@@ -162,13 +165,24 @@ function authorityExtensions(): readonly x509.Extension[] {
   ];
 }
 
-function usagesExtension(present: readonly x509.ExtendedKeyUsageType[], added: readonly Purpose[]): x509.Extension {
-  const ids = added.map((usage) => x509.ExtendedKeyUsage[`${usage}Auth`]);
-  return new x509.ExtendedKeyUsageExtension([...new Set([...present, ...ids])]);
+function usagesExtension(usages: readonly Purpose[]): x509.Extension {
+  return new x509.ExtendedKeyUsageExtension([...new Set(usages)].map((usage) => x509.ExtendedKeyUsage[`${usage}Auth`]));
 }
 
-function hostsExtension(present: x509.JsonGeneralNames, added: readonly string[]): x509.Extension {
-  const names = [...present, ...added.map((value) => ({ type: isIP(value) === 0 ? 'dns' : 'ip', value }) as const)];
-  const unique = new Map(names.map((name) => [`${name.type} ${name.value}`, name]));
-  return new x509.SubjectAlternativeNameExtension([...unique.values()]);
+function hostsExtension(hosts: readonly string[]): x509.Extension {
+  const names = [...new Set(hosts)].map((value) => ({ type: isIP(value) === 0 ? 'dns' : 'ip', value }) as const);
+  return new x509.SubjectAlternativeNameExtension(names);
+}
+
+/**
+ * Adds the items of one extension to another of its type. The present items are copied byte for byte, because the
+ * library drops the kinds of names that it does not know.
+ */
+function extended(present: x509.Extension, added: x509.Extension): x509.Extension {
+  const items = [present, added].flatMap(({ value }) => (fromBER(value).result as Sequence).valueBlock.value);
+  const unique = new Map(items.map(({ valueBeforeDecodeView: data }) => [Buffer.from(data).toString('hex'), data]));
+  // A `Sequence` would encode its items anew. But for its tag, it is an octet string of their bytes.
+  const sequence = new Uint8Array(new OctetString({ valueHex: Buffer.concat([...unique.values()]) }).toBER());
+  sequence[0] = SEQUENCE_TAG;
+  return new x509.Extension(present.type, present.critical, sequence);
 }

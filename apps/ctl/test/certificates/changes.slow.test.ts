@@ -30,6 +30,30 @@ async function changesNothing(bench: Workbench, line: string, cause: string): Pr
 }
 
 describe.skipIf(!hasOpenssl)('changes of a folder and of files', () => {
+  it('keeps every kind of name, and what is critical, when it adds hosts', async () => {
+    using bench = new Workbench();
+    bench.make('root', CA_EXTENSIONS);
+    const names = [
+      ...['DNS:old.test', 'IP:::1', 'email:a@old.test', 'URI:spiffe://old.test/a', 'RID:1.2.3.4', 'dirName:directory'],
+      ...['1.3.6.1.4.1.32473.1', '1.3.6.1.4.1.311.20.2.3'].map((id) => `otherName:${id};UTF8:kept`),
+    ];
+    const make = (name: string, more: string): string => {
+      const lines = ['extendedKeyUsage=critical,serverAuth,clientAuth', `subjectAltName=critical,${names}${more}`];
+      bench.make(name, [...lines, '[directory]', 'CN=a', 'O=b'].join('\n'), { by: 'root', flags: '-days 30' });
+      return name;
+    };
+    const dump = (name: string): unknown[] =>
+      ['Alternative Name', 'Extended Key Usage'].map(
+        (title) =>
+          new RegExp(`${title}\n.*BOOLEAN.*\n.*:(\\w+)\n`).exec(bench.openssl(`asn1parse -in ${name}.crt`))?.[1],
+      );
+    const expected = dump(make('expected', ',DNS:new.test,IP:10.0.0.1'));
+    expect(expected).not.toContain(undefined);
+    const hosts = ['new.test', 'old.test', '10.0.0.1', '0::1'].map((host) => `--add-host ${host}`).join(' ');
+    await succeeds(bench, `cert renew @/${make('member', '')}.crt ${BY_ROOT} ${hosts}`);
+    expect(dump('member')).toEqual(expected);
+  });
+
   it('renews the intermediate CA of a chain, and does not guess if the root is first', async () => {
     using bench = await prepared();
     await succeeds(bench, `cert renew @/chain.crt ${BY_ROOT}`);
