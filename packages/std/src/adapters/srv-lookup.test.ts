@@ -35,3 +35,11 @@ it('takes the records of the first domain that has any, and else fails as the na
   expect(query).toHaveBeenCalledTimes(2);
   await expect(lookUpSrv('_s._tcp.a.b.c.d', { configurationPath })).rejects.toThrow(/^no _s\._tcp\.a\.b\.c\.d$/);
 });
+
+it.each(['', '.'])('leaves out a record with the target %j, and fails if there is no other', async (name) => {
+  const [none, member] = [name, 'm1.test'].map((name) => ({ name, port: 2379, priority: 0, weight: 0 }));
+  const query = vi.spyOn(dns, 'resolveSrv').mockResolvedValueOnce([none!, member!]).mockResolvedValue([none!]);
+  onTestFinished(() => query.mockRestore());
+  expect(await lookUpSrv('_s._tcp.etcd.')).toEqual([member]);
+  await expect(lookUpSrv('_s._tcp.etcd.')).rejects.toThrow('does not offer that service');
+});

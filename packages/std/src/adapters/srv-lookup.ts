@@ -10,8 +10,9 @@ const MAX_NDOTS = 15;
 /**
  * The SRV records of a name such as `_etcd-server._tcp.etcd`, found as the system finds hosts: in its search domains, too.
  * Node's `resolveSrv` asks for the name as it is. A name that ends with a dot is complete.
+ * Records with the target `.` are left out: they say that a domain does not offer the service (RFC 2782).
  *
- * @throws the error of the query for the name as it is, if no domain has records
+ * @throws the error of the query for the name as it is, if no domain has records; an Error if all have that target
  */
 export async function lookUpSrv(
   name: string,
@@ -22,11 +23,13 @@ export async function lookUpSrv(
   const asGiven = name.replace(/\.$/, '');
   let failure: unknown;
   for (const candidate of searchOrder(name, configuration, hostname())) {
-    try {
-      return await dns.resolveSrv(candidate);
-    } catch (error) {
+    const records = await dns.resolveSrv(candidate).catch((error: unknown) => {
       if (candidate === asGiven) failure = error;
-    }
+    });
+    if (records === undefined) continue;
+    const offered = records.filter((record) => record.name !== '' && record.name !== '.');
+    if (offered.length > 0 || records.length === 0) return offered;
+    throw new Error(`the SRV record of ${candidate} has the target ".", so the domain does not offer that service`);
   }
   throw failure;
 }
