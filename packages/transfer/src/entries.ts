@@ -13,6 +13,12 @@ export interface Entry {
   readonly isLeased?: true;
 }
 
+/** A key while its file is read. */
+export interface ReadEntry extends Entry {
+  /** The list or map that the value is the JSON of. */
+  readonly source?: Node | undefined;
+}
+
 /** What is stored differently from how the file has it, and how often. */
 export interface Note {
   readonly id: MessageId;
@@ -35,7 +41,7 @@ const WINDOWS_PATH = /\b[A-Z]\\?:\\[^\\\s"'][^\s"']*/i;
 export class Entries {
   readonly budget: Budget;
   /** Their keys are not looked at before all limits are checked: until then, joined names share their memory. */
-  #all: Entry[] = [];
+  #all: ReadEntry[] = [];
   readonly #notes = new Map<MessageId, number>();
   readonly #repeated = new Set<Key>();
   readonly #profiles = new Set<Key>();
@@ -47,15 +53,26 @@ export class Entries {
   }
 
   /** In the order of the file. */
-  get all(): readonly Entry[] {
+  get all(): readonly ReadEntry[] {
     return this.#all;
   }
 
   /** @throws TransferError */
   add(key: Key, value: string, line: number, isLeased = false): void {
-    this.budget.spend(key.length + value.length);
-    if (this.#all.push({ key, value, line, ...(isLeased && { isLeased }) }) > MAX_KEYS)
-      throw new TransferError('transfer.keyCount', { max: MAX_KEYS });
+    this.addEntry({ key, value, line, ...(isLeased && { isLeased }) });
+  }
+
+  /** @throws TransferError */
+  addEntry(entry: ReadEntry): void {
+    this.budget.spend(entry.key.length + entry.value.length);
+    if (this.#all.push(entry) > MAX_KEYS) throw new TransferError('transfer.keyCount', { max: MAX_KEYS });
+  }
+
+  /** Removes all keys, for a step that adds them again. */
+  takeAll(): readonly ReadEntry[] {
+    const all = this.#all.splice(0);
+    for (const { key, value } of all) this.budget.spend(-key.length - value.length, -1);
+    return all;
   }
 
   /** Adds a name and a value that are text, not bytes. @throws TransferError */
@@ -72,6 +89,10 @@ export class Entries {
 
   note(id: MessageId): void {
     this.#notes.set(id, (this.#notes.get(id) ?? 0) + 1);
+  }
+
+  dropNote(id: MessageId): void {
+    this.#notes.delete(id);
   }
 
   /** The file is refused for its first doubt, unless the user has named the format. */

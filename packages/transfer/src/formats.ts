@@ -8,7 +8,7 @@ const SYNTAXES = ['json', 'yaml', 'env', 'properties', 'toml', 'ini', 'csv'] as 
 export type Syntax = (typeof SYNTAXES)[number] | IniDialect;
 
 /** How keys and values are laid out in JSON or YAML. */
-const LAYOUTS = ['kontiki', 'plain', 'etcd', 'consul', 'escaped'] as const;
+const LAYOUTS = ['kontiki', 'plain', 'etcd', 'etcd-v2', 'consul', 'escaped'] as const;
 export type Layout = (typeof LAYOUTS)[number];
 
 export type FileFormat = Syntax | Layout;

@@ -2,7 +2,7 @@ import { base64Of, decodeBase64, type Entries, utf8Of } from './entries.js';
 import { EXPORT_MARK, EXPORT_VERSION } from './formats.js';
 import { TransferError } from './messages.js';
 import { fieldOf, type Node } from './node.js';
-import { plainValueOf } from './plain-format.js';
+import { addPlain, checkDepth } from './plain-format.js';
 
 /* The formats that have a list with a map for each key. */
 
@@ -46,6 +46,57 @@ export function readResponse(document: Node, entries: Entries, isChosen: boolean
   if (isSet(fieldOf(document, 'more'))) entries.note('transfer.note.partial');
 }
 
+const V2_NAMES = ['key', 'value', 'dir', 'nodes', 'ttl', 'expiration', 'createdIndex', 'modifiedIndex'];
+
+/** Whether a document is what etcd's v2 API responds to a read, or its error. */
+export function isV2Response(document: Node): boolean {
+  const [action, node] = [fieldOf(document, 'action'), fieldOf(document, 'node')];
+  // The root has neither a key nor an index.
+  const isNode = ['modifiedIndex', 'dir'].some((name) => fieldOf(node, name) !== undefined);
+  return (action?.kind === 'text' && action.text === 'get' && isNode) || isV2Error(document);
+}
+
+function isV2Error(document: Node): boolean {
+  const names = document.kind === 'map' ? document.fields.map(([name]) => name) : [];
+  return /^errorCode,message,(?:cause,)?index$/.test(names.join());
+}
+
+/**
+ * Reads the response to `GET /v2/keys/?recursive=true`. A key expires with each folder that it is in.
+ * @param isChosen  whether the user has named the format
+ */
+export function readV2Response(document: Node, entries: Entries, isChosen: boolean): void {
+  if (isV2Error(document)) throw new TransferError('transfer.v2.error', { line: document.line });
+  checkNames(document, ['action', 'node']);
+  const root = fieldOf(document, 'node');
+  if (root === undefined) throw new TransferError('transfer.shape', { line: document.line, expected: '"node": {…}' });
+  // Without `recursive`, the folders in the root look like empty ones.
+  const folders = childrenOf(root).filter((node) => isSet(fieldOf(node, 'dir')));
+  if (!isChosen && folders.length > 0 && folders.every((folder) => childrenOf(folder).length === 0))
+    throw new TransferError('transfer.v2.flat', { line: folders[0]!.line, format: 'etcd-v2' });
+  readV2Node(root, entries, false, 0);
+}
+
+function readV2Node(node: Node, entries: Entries, isInExpiring: boolean, depth: number): void {
+  checkNames(node, V2_NAMES);
+  checkDepth(node, depth);
+  entries.budget.spend();
+  const expires = isInExpiring || ['ttl', 'expiration'].some((name) => fieldOf(node, name) !== undefined);
+  const children = childrenOf(node);
+  if (isSet(fieldOf(node, 'dir')) || children.length > 0) {
+    if (children.length === 0) entries.note('transfer.note.emptyFolder');
+    for (const child of children) readV2Node(child, entries, expires, depth + 1);
+  } else {
+    const bytesOf = (name: string): string => utf8Of(textOf(fieldOf(node, name), node, PAIR), node.line);
+    entries.add(bytesOf('key'), bytesOf('value'), node.line, expires);
+  }
+}
+
+function childrenOf(node: Node): readonly Node[] {
+  const nodes = fieldOf(node, 'nodes');
+  return nodes === undefined ? [] : itemsOf(nodes, '"nodes": […]');
+}
+
 const PAIR = '{"key": "…", "value": "…"}';
 /** Those of `consul kv export`, and in upper case those of its HTTP API. */
 const CONSUL_NAMES = [
@@ -60,7 +111,8 @@ export function readPairs(items: readonly Node[], entries: Entries, format: 'con
     const key = utf8Of(textOf(eitherCase(item, 'key'), item, PAIR), item.line);
     const value = eitherCase(item, 'value');
     if (value === undefined) throw new TransferError('transfer.shape', { line: item.line, expected: PAIR });
-    entries.add(key, format === 'consul' ? base64Of(value) : plainValueOf(value, entries), item.line);
+    if (format === 'consul') entries.add(key, base64Of(value), item.line);
+    else addPlain(key, value, entries, item.line);
     if (isSet(eitherCase(item, 'flags'))) entries.note('transfer.note.flags');
   }
 }

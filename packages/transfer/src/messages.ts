@@ -111,6 +111,10 @@ export const MESSAGES = {
   'transfer.unreadable': 'the file was changed or removed after it was chosen, or cannot be read; choose it again',
   'transfer.valueSize':
     'line {line}: writing {key} takes {bytes} bytes, and a request may have {max}; shorten it, or raise --max-request-bytes',
+  'transfer.v2.error':
+    "line {line}: the file has an error of etcd's v2 API instead of keys; make the dump again, or to write these fields, choose the format plain",
+  'transfer.v2.flat':
+    'line {line}: no subfolder has keys, as in a dump without ?recursive=true; make the dump with that, or if they are empty, choose the format {format}',
   'transfer.version': 'the file is an export of version {version}; import it with a later release',
   'transfer.yaml': 'line {line}: this is not valid YAML: {reason}',
   'transfer.yamlSize': 'a file in YAML may have {max} bytes; split it, or convert it to JSON',
@@ -125,6 +129,9 @@ export const MESSAGES = {
   'transfer.note.default': 'Keys that sections inherit from [DEFAULT] are written too: {count}',
   'transfer.note.documents': 'Lines #---, at which Spring begins another document, are read as comments: {count}',
   'transfer.note.dropped': 'Lines lose a backslash that begins no escape, as in Java: {count}',
+  'transfer.note.emptyFolder': 'Empty folders are left out: {count}',
+  'transfer.note.emptyList': 'Empty lists are left out: {count}',
+  'transfer.note.emptyMap': 'Empty maps are written as true: {count}',
   'transfer.note.escapedQuotes': 'Values in which \\" becomes a quote, as in Docker Compose but not in Node: {count}',
   'transfer.note.flags': 'Keys with flags of Consul are written without them: {count}',
   'transfer.note.folder': 'Empty keys for the folders of the removed prefix are left out: {count}',

@@ -15,21 +15,34 @@ const ESCAPED_PATH = /^[A-Z]:[\p{Cc}\u2028\u2029][\p{L}\p{N}\\]/iu;
 export function readPlain({ fields }: Mapping, entries: Entries, parent: Key = '', depth = 0, isOpen = true): void {
   for (const [name, node] of fields) {
     const part = utf8Of(name, node.line);
-    const key = isOpen || part.startsWith('/') ? parent + part : `${parent}/${part}`;
+    const key = joinKey(parent, part, isOpen);
     if (node.kind === 'map' && node.fields.length > 0 && !isBytes(node)) {
       checkDepth(node, depth);
       entries.budget.spend();
       // Not `key.endsWith`, which would copy all its names.
       readPlain(node, entries, key, depth + 1, part === '' ? depth > 0 : part.endsWith('/'));
-    } else entries.add(key, plainValueOf(node, entries), node.line);
+    } else addPlain(key, node, entries);
   }
+}
+
+/** @param isOpen  whether `part` follows `parent` without a further slash */
+export function joinKey(parent: Key, part: Key, isOpen: boolean): Key {
+  return isOpen || part.startsWith('/') ? parent + part : `${parent}/${part}`;
+}
+
+/** Adds one key for a node. */
+export function addPlain(key: Key, node: Node, entries: Entries, line: number = node.line): void {
+  const value = plainValueOf(node, entries);
+  if (node.kind === 'list' || (node.kind === 'map' && !isBytes(node)))
+    entries.addEntry({ key, value, line, source: node });
+  else entries.add(key, value, line);
 }
 
 /** Reads what the console exported before its files stated a revision: a flat map whose names have escapes. */
 export function readEscaped({ fields }: Mapping, entries: Entries): void {
   for (const [name, node] of fields) {
     utf8Of(name, node.line);
-    entries.add(parseKey(name), plainValueOf(node, entries), node.line);
+    addPlain(parseKey(name), node, entries);
   }
 }
 
@@ -62,7 +75,7 @@ export function plainValueOf(node: Node, entries: Entries): string {
   return toUtf8(jsonOf(node, entries, 0));
 }
 
-function isBytes(node: Node): boolean {
+export function isBytes(node: Node): boolean {
   return node.kind === 'map' && node.fields.length === 1 && fieldOf(node, 'base64')?.kind === 'text';
 }
 
@@ -90,6 +103,6 @@ function jsonOf(node: Node, entries: Entries, depth: number): string {
 }
 
 /** The parsers check the depth of what is written. Aliases can nest deeper. */
-function checkDepth({ line }: Node, depth: number): void {
+export function checkDepth({ line }: Node, depth: number): void {
   if (depth > MAX_DEPTH) throw new TransferError('transfer.deep', { line, max: MAX_DEPTH });
 }

@@ -4,9 +4,18 @@ import { Entries, type Entry, type Note, nameOf } from './entries.js';
 import { EXPORT_MARK, type FileFormat, isLayout, type Layout, type Syntax } from './formats.js';
 import { MAX_ESCAPES, MAX_FILE_BYTES, MAX_LINES, MAX_TEXT_BYTES, MAX_YAML_BYTES } from './limits.js';
 import { hasMoreThan } from './lines.js';
-import { formatOfPairs, isResponse, readExport, readPairs, readResponse } from './list-formats.js';
+import {
+  formatOfPairs,
+  isResponse,
+  isV2Response,
+  readExport,
+  readPairs,
+  readResponse,
+  readV2Response,
+} from './list-formats.js';
 import { TransferError } from './messages.js';
 import { fieldOf, type Node } from './node.js';
+import { numberLists } from './numbered-lists.js';
 import { parseJson } from './parse-json.js';
 import { parseToml } from './parse-toml.js';
 import { parseYaml } from './parse-yaml.js';
@@ -25,6 +34,8 @@ export interface ReadOptions {
   readonly format?: FileFormat | undefined;
   /** Whether keys that had a lease are left out, or written without one. Default: a file with such keys is refused. */
   readonly skipsLeased?: boolean | undefined;
+  /** Whether a list becomes the keys `NAME/0`, `NAME/1` and so on. Default: it is one key with a JSON value. */
+  readonly numbersLists?: boolean;
   /** The active profiles of a Spring file, separated by commas. */
   readonly profile?: string;
   /** Is removed from each key. A key without it is refused. */
@@ -69,6 +80,7 @@ export async function readImportFile(bytes: Uint8Array, options: ReadOptions = {
   const format = isText(syntax)
     ? await readText(bytes, syntax, profiles, entries)
     : await readDocuments(bytes, syntax, isLayout(options.format) ? options.format : undefined, profiles, entries);
+  if (options.numbersLists) numberLists(entries);
   const sorted = entries.sorted(options.stripPrefix ?? '', options.prefix ?? '');
   const { doubt, notes, commonPrefix } = entries;
   if (doubt !== undefined && options.format === undefined) {
@@ -210,6 +222,7 @@ function layoutOf(document: Node): Layout {
   if (document.kind === 'list') return formatOfPairs(document.items);
   if (fieldOf(document, EXPORT_MARK) !== undefined) return 'kontiki';
   if (isResponse(document)) return 'etcd';
+  if (isV2Response(document)) return 'etcd-v2';
   if (document.kind === 'map') checkUnambiguous(document);
   return 'plain';
 }
@@ -217,6 +230,7 @@ function layoutOf(document: Node): Layout {
 function readDocument(document: Node, format: Layout, entries: Entries, isChosen: boolean): void {
   if (format === 'kontiki') readExport(document, entries);
   else if (format === 'etcd') readResponse(document, entries, isChosen);
+  else if (format === 'etcd-v2') readV2Response(document, entries, isChosen);
   else if (document.kind === 'list' && format !== 'escaped') readPairs(document.items, entries, format);
   else if (document.kind === 'map' && format === 'plain') readPlain(document, entries);
   else if (document.kind === 'map' && format === 'escaped') readEscaped(document, entries);

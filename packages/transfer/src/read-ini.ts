@@ -1,4 +1,4 @@
-import { Entries, type Entry, utf8Of } from './entries.js';
+import { Entries, type Entry, type ReadEntry, utf8Of } from './entries.js';
 import { INI_DIALECTS, type IniDialect } from './formats.js';
 import type { Dialect, Option } from './ini-dialect.js';
 import { GO } from './ini-go.js';
@@ -40,7 +40,7 @@ export function readIni(text: string, format: IniDialect, entries: Entries): voi
   if (defaults.length * sections.size > MAX_KEYS) throw new TransferError('transfer.keyCount', { max: MAX_KEYS });
   for (const [section, options] of sections) {
     const folder = section === '' || section.endsWith('/') ? section : `${section}/`;
-    for (const { key, value, line } of options) entries.add(folder + key, value, line);
+    for (const option of options) entries.addEntry({ ...option, key: folder + option.key });
     if (section === '' || section === DEFAULT) continue;
     const own = new Set(options.map(({ key }) => key));
     for (const { key, value, line } of defaults) {
@@ -115,7 +115,7 @@ function sectionsOf(text: string, dialect: Dialect, entries: Entries): ReadonlyM
 }
 
 /** Combines the options of one name. Several are returned if the dialect refuses different values, as `Entries` does. */
-function combine(options: readonly Option[], dialect: Dialect, entries: Entries): readonly Entry[] {
+function combine(options: readonly Option[], dialect: Dialect, entries: Entries): readonly ReadEntry[] {
   const last = options.at(-1)!;
   const key = utf8Of(last.name, last.line);
   const entryOf = ({ value, line }: Option): Entry => ({ key, value: utf8Of(value, line), line });
@@ -126,5 +126,7 @@ function combine(options: readonly Option[], dialect: Dialect, entries: Entries)
   if (options.slice(0, start).some(({ value }) => value !== last.value)) entries.noteRepeated(key);
   if (start === options.length - 1 && !last.isItem) return [entryOf(last)];
   entries.note('transfer.note.json');
-  return [entryOf({ ...last, value: JSON.stringify(options.slice(start).map(({ value }) => value)) })];
+  const items = options.slice(start).map(({ value, line }) => ({ kind: 'text', text: value, line }) as const);
+  const json = entryOf({ ...last, value: JSON.stringify(items.map(({ text }) => text)) });
+  return [{ ...json, source: { kind: 'list', items, line: last.line } }];
 }

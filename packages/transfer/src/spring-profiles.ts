@@ -65,7 +65,7 @@ export function mergeProfiles(documents: readonly Entries[], profiles: readonly 
       merged.set(property, keepsKey ? [{ ...own[0]!, key }] : own);
     }
   }
-  for (const { key, value, line } of [...merged.values()].flat()) entries.add(key, value, line);
+  for (const entry of [...merged.values()].flat()) entries.addEntry(entry);
 }
 
 function checkProfiles(all: readonly Entry[], profiles: readonly string[], entries: Entries): void {

@@ -93,6 +93,7 @@ export const actions = {
   'import.format.yaml': 'YAML',
   'import.format.escaped': 'escaped: an earlier export',
   'import.format.etcd': 'etcd: get -w json',
+  'import.format.etcd-v2': 'etcd-v2: a dump of the v2 API',
   'import.format.kontiki': 'kontiki: an export',
   'import.format.plain': 'plain: names and values',
   'import.inFile': 'In the file',

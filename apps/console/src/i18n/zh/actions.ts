@@ -93,6 +93,7 @@ export const actions: Readonly<Record<keyof typeof english, string>> = {
   'import.format.yaml': 'YAML',
   'import.format.escaped': 'escaped：早期的导出文件',
   'import.format.etcd': 'etcd：get -w json',
+  'import.format.etcd-v2': 'etcd-v2：v2 API 的转储',
   'import.format.kontiki': 'kontiki：导出文件',
   'import.format.plain': 'plain：名称和值',
   'import.inFile': '文件中',

@@ -88,6 +88,10 @@ export const transfer: Readonly<Record<MessageId, string>> = {
   'transfer.unreadable': '文件在选择之后已被更改或删除，或无法读取；请重新选择',
   'transfer.valueSize':
     '第 {line} 行：写入 {key} 需要 {bytes} 字节，而一个请求最多 {max}；请缩短它，或调高 --max-request-bytes',
+  'transfer.v2.error':
+    '第 {line} 行：文件内容是 etcd v2 API 的错误而不是键；请重新转储，若要写入这些字段，请选择格式 plain',
+  'transfer.v2.flat':
+    '第 {line} 行：所有子文件夹都没有键，与不带 ?recursive=true 的转储相同；请带上该参数重新转储，若它们确实为空，请选择格式 {format}',
   'transfer.version': '该文件是版本 {version} 的导出文件；请用更新的版本导入',
   'transfer.yaml': '第 {line} 行：不是有效的 YAML：{reason}',
   'transfer.yamlSize': 'YAML 文件最多 {max} 字节；请拆分文件，或转换为 JSON',
@@ -101,6 +105,9 @@ export const transfer: Readonly<Record<MessageId, string>> = {
   'transfer.note.default': '各节从 [DEFAULT] 继承的键也会写入：{count}',
   'transfer.note.documents': 'Spring 用来分隔文档的 #--- 行按注释读取：{count}',
   'transfer.note.dropped': '与 Java 一致，不构成转义的反斜杠被去掉的行：{count}',
+  'transfer.note.emptyFolder': '空文件夹不会导入：{count}',
+  'transfer.note.emptyList': '空列表不会导入：{count}',
+  'transfer.note.emptyMap': '空映射写为 true：{count}',
   'transfer.note.escapedQuotes': '值中的 \\" 按引号读取（与 Docker Compose 相同，与 Node 不同）：{count}',
   'transfer.note.flags': '带有 Consul flags 的键写入时不保留 flags：{count}',
   'transfer.note.folder': '表示被去除前缀各级文件夹的空键不会导入：{count}',

@@ -13,8 +13,8 @@ a key or value.
 
 const IMPORT_DESCRIPTION = `
 Imports keys from a file, or from standard input if <file> is "-". The file name or --format selects JSON, YAML, .env,
-Java .properties, TOML, INI or CSV. JSON and YAML can be flat or nested maps, or the output of "kv export", "get -w json"
-or "consul kv export".
+Java .properties, TOML, INI or CSV. JSON and YAML can be flat or nested maps, or the output of "kv export", "get -w json",
+"consul kv export" or etcd's v2 API.
 
 The whole file is checked before the first write. Keys that already have the right value are skipped, so repeating the
 command resumes an interrupted import. No key is deleted.
@@ -91,6 +91,11 @@ export const kvCommand: Command = {
           type: 'string',
           choices: FILE_FORMATS,
           usage: `input format: ${FILE_FORMATS.join(', ')}`,
+        },
+        {
+          name: 'numbered-lists',
+          type: 'bool',
+          usage: 'write a list as the keys NAME/0, NAME/1, ... and an empty map as true, instead of as JSON',
         },
         onConflict('import'),
         { name: 'prefix', type: 'string', takesKey: true, usage: 'prefix to add to each key' },

@@ -39,7 +39,8 @@ export const importCommand: Run = async (invocation) => {
   const stripPrefix = toLatin1(toBytes(flags.text('strip-prefix')));
   const skipsExisting = flags.isOn('skip-existing');
   const skipsLeased = flags.isSet('skip-leased') ? flags.isOn('skip-leased') : undefined;
-  const options = { name, format, profile: flags.text('profile'), prefix, stripPrefix, skipsLeased };
+  const numbersLists = flags.isOn('numbered-lists');
+  const options = { name, format, profile: flags.text('profile'), prefix, stripPrefix, skipsLeased, numbersLists };
   const { entries, notes } = await readImportSource(name, host)
     .then((bytes) => readImportFile(bytes, options))
     .catch(refuse);
