@@ -11,12 +11,14 @@ import { type ClusterFacts, type DeployOptions, hashOf, type Usage } from '../..
 import { runDeployment } from '../../src/deploy/run/deploy.js';
 import { type RecoveryRequest, runRecovery } from '../../src/deploy/run/recover.js';
 import { runRemoval } from '../../src/deploy/run/remove.js';
+import { type RestartRequest, runRestart } from '../../src/deploy/run/restart.js';
 import type { Site } from '../../src/deploy/run/site.js';
 import { Workbench } from '../certificates/workbench.js';
 
 const CLUSTER_ID = 7n;
 /** Calls that change nothing. */
-const QUESTION = /^(?:answer|unit_state|describe_|stored_|can_|verify_|list_|backup_metrics|export|date|journalctl)/;
+const QUESTION =
+  /^(?:answer|unit_state|describe_|stored_|can_|verify_|list_|backup_metrics|export|cat|date|journalctl)/;
 
 export interface Data {
   clusterId: bigint;
@@ -39,6 +41,13 @@ export class FakeMachine {
   readonly units = { kontikid: { pid: 0, isEnabled: false }, 'kontiki-backup': { pid: 0, isEnabled: false } };
   state: 'up' | 'no-ssh' | 'off' = 'up';
   isOld = false;
+  boots = 0;
+  /** What an order to reboot does. */
+  rebooting: 'works' | 'is-refused' | 'hangs' | 'never-returns' = 'works';
+  /** The number of sleeps until the machine goes down for a reboot, and until it is back. */
+  reboot: { downIn: number; upIn: number } | undefined;
+  /** So many further logins find the lock taken. */
+  lockedLogins = 0;
   freeBytes = 2 ** 40;
   /** The configuration with which the member has started. */
   config = '';
@@ -70,7 +79,7 @@ export class FakeSite implements Disposable {
   /** After so many further changes, every connection is broken. */
   changesUntilCut = Infinity;
   backup = { restorable: [{ chain: 1, lastRevision: 40 }], problem: '', isReadable: true };
-  onSleep = () => {};
+  onSleep: () => unknown = () => {};
   #pids = 0;
   #nowMs = 0;
 
@@ -128,6 +137,24 @@ export class FakeSite implements Disposable {
     });
   }
 
+  restart(request: Partial<RestartRequest> = {}) {
+    return this.#run('cluster', async (site) =>
+      runRestart(site, await readWanted(site.folder), { names: [], reboots: false, ...request }),
+    );
+  }
+
+  /** Lets time pass for the machines that are rebooting. */
+  tick() {
+    for (const machine of this.machines.values()) {
+      if (machine.reboot === undefined) continue;
+      if (--machine.reboot.downIn === 0) Object.assign(machine, { state: 'off', boots: machine.boots + 1 });
+      if (--machine.reboot.upIn > 0) continue;
+      Object.assign(machine, { state: 'up', reboot: undefined });
+      this.reboot(machine);
+      if (machine.units['kontiki-backup'].isEnabled) this.#start(machine, 'kontiki-backup');
+    }
+  }
+
   remove(name: string) {
     return this.#run('cluster', async (site) => runRemoval(site, await readWanted(site.folder), name));
   }
@@ -167,17 +194,25 @@ export class FakeSite implements Disposable {
     const output = { write: (text: string) => void (this.output += text), flushed: async () => {} };
     const sleep = async (ms: number) => {
       this.#nowMs += ms;
-      this.onSleep();
+      this.tick();
+      await this.onSleep();
     };
-    const shells = [...this.machines]
-      .filter(([, { state }]) => state === 'up')
-      .map(
-        ([host, machine]) =>
-          [host, { run: async (script: string, input?: Buffer) => this.#script(machine, script, input) }] as const,
-      );
+    const shells = new Map<string, unknown>();
+    const reconnect = async (host: string) => {
+      const machine = this.machines.get(host)!;
+      const { boots } = machine;
+      if (machine.state !== 'up') throw new Error('Connection refused');
+      if (machine.lockedLogins-- > 0) throw new Error('another deployment is running');
+      const run = async (script: string, input?: Buffer) => {
+        if (machine.boots !== boots) throw new Error('the SSH connection has ended');
+        return this.#script(machine, script, input);
+      };
+      return shells.set(host, { run }).get(host);
+    };
+    for (const [host, { state }] of this.machines) if (state === 'up') await reconnect(host);
     const host = { stdout: output, stderr: output, now: () => this.#nowMs, sleep };
     const options = { sshUser: '', waitMs: 60_000, isDryRun: false, limits: { dialTimeoutMs: 1 } };
-    return command({ ...options, host, folder, shells: new Map(shells), cluster: this.#cluster() } as unknown as Site);
+    return command({ ...options, host, folder, shells, reconnect, cluster: this.#cluster() } as unknown as Site);
   }
 
   #cluster() {
@@ -267,6 +302,14 @@ export class FakeSite implements Disposable {
         return JSON.stringify(this.backup);
       },
       date: () => '1',
+      cat: () => `${machine.name}-${machine.boots}`,
+      reboot_machine: () => {
+        if (machine.rebooting === 'is-refused') return 'Operation inhibited';
+        unit.pid = 0;
+        if (machine.rebooting === 'hangs') return '';
+        machine.reboot = { downIn: 2, upIn: machine.rebooting === 'works' ? 5 : Infinity };
+        throw new Error('the SSH connection has ended');
+      },
       backup_metrics: () => 'kontiki_backup_newest_point_timestamp_seconds 1',
       verify_backup: () => {
         if (this.backup.problem !== '') throw new Error(this.backup.problem);

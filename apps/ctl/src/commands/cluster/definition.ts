@@ -79,6 +79,23 @@ const WAIT: Flag = {
   initial: 300_000,
   usage: 'time that a member or the backup gets to start',
 };
+const ALLOW_DOWNTIME: Flag = {
+  name: 'allow-downtime',
+  type: 'bool',
+  usage: 'restart members even if the others then have no quorum',
+};
+const RESTART = `
+Restarts the named members or \`backup\`, or else all of them, one at a time over SSH. A member restarts only while the
+others keep a quorum, and the leader after all other members. The next one follows when it has caught up.
+
+With --reboot, it stops each member and reboots its machine, and waits for a new boot id. It refuses to reboot the
+machine on which it runs. It copies no files, starts nothing that is stopped, and refuses a disabled unit.
+`;
+const RESTART_EXAMPLES = `  # After a kernel update
+  kontikictl cluster restart --reboot
+
+  # Only one member's process
+  kontikictl cluster restart m2`;
 const REMOVE = `
 Removes the member from the cluster, and moves its subfolder out of the cluster folder. If its machine answers over SSH,
 it also stops the member there, and renames its data aside. A dead machine is no obstacle.
@@ -208,12 +225,27 @@ export const clusterCommand: Command = {
         SSH_USER,
         { name: 'start', type: 'strings', usage: 'stopped members to start, or `backup`' },
         { name: 'files-only', type: 'bool', usage: 'only install and copy for the named members; needs no quorum' },
-        { name: 'allow-downtime', type: 'bool', usage: 'restart members even if the others then have no quorum' },
+        ALLOW_DOWNTIME,
         ALLOW_DOWNGRADE,
         OVERWRITE,
         WAIT,
       ],
       load: async () => explained((await import('./deploy.js')).deploy),
+    },
+    {
+      use: 'restart [name...]',
+      summary: 'Restarts the members or reboots their machines, one at a time, over SSH',
+      description: RESTART,
+      examples: RESTART_EXAMPLES,
+      flags: [
+        DIR,
+        { name: 'reboot', type: 'bool', usage: 'reboot each machine' },
+        ALLOW_DOWNTIME,
+        DRY_RUN,
+        SSH_USER,
+        { ...WAIT, usage: 'time that a machine gets to boot, and that a member or the backup gets to start' },
+      ],
+      load: async () => explained((await import('./restart.js')).restart),
     },
     {
       use: 'restore --at <revision|time> [options]',

@@ -31,6 +31,8 @@ export function describeStep(step: Step): string {
     }
     case 'restart':
       return `${where}: restart`;
+    case 'reboot':
+      return `${where}: stop, and reboot the machine${step.neighbour === undefined ? '' : ', which also runs the backup'}`;
     case 'enable-unit':
       return `${where}: enable its unit, so that it starts after a reboot`;
     case 'stop':

@@ -35,19 +35,13 @@ export function planMembers(situation: Situation): Outcome {
   const ready = new Set(
     members.filter((each) => each.isReady || starting.includes(each)).map(({ service }) => service.name),
   );
-  // A member that has failed comes first, so that a second run cannot break another one. The leader comes last.
-  const rank = ({ isReady, member }: Target): number =>
-    !isReady ? 0 : member?.isLearner ? 1 : member?.id === cluster?.leader ? 3 : 2;
-  for (const target of members.filter((each) => !starting.includes(each)).sort((a, b) => rank(a) - rank(b))) {
+  const others = members.filter((each) => !starting.includes(each));
+  for (const target of inRestartOrder(situation, others)) {
     const { service, isRunning, isReady, title } = target;
     steps.push(...updateSteps(situation, target, 'founded', steps));
     if (!isRunning) left.push(`${title} is stopped. To start it, add --start ${service.name}`);
     else if (requiresRestart(steps, target) || isRestartPending(target)) {
-      if (!options.allowsDowntime && !keepsQuorum(wanted, cluster, ready, service)) {
-        refusals.push(
-          `${title} needs a restart, during which the others have no quorum. ${quorumRemedy(situation, ready)}`,
-        );
-      }
+      refusals.push(...quorumRefusal(situation, ready, target, (flag) => `Add ${flag}`));
       steps.push({ kind: 'restart', service });
       ready.add(service.name);
     } else if (!isReady && cluster !== undefined) left.push(`${title} is not ready. Run \`kontikictl doctor\``);
@@ -73,10 +67,39 @@ export function planPromotions({ members }: Situation, earlier: readonly Step[])
   return { steps };
 }
 
-function quorumRemedy({ wanted, members }: Situation, ready: ReadonlySet<string>): string {
+/** A member that has failed comes first, so that a second run cannot break another one. The leader comes last. */
+export function inRestartOrder({ cluster }: Situation, members: readonly Target[]): readonly Target[] {
+  const rank = ({ isReady, member }: Target): number =>
+    !isReady ? 0 : member?.isLearner ? 1 : member?.id === cluster?.leader ? 3 : 2;
+  return members.toSorted((a, b) => rank(a) - rank(b));
+}
+
+/**
+ * @param ready  the members that are ready when its turn comes
+ * @param toStart  makes the remedy from the flag of a deployment that starts the stopped members
+ * @returns one sentence if the member may not restart
+ */
+export function quorumRefusal(
+  situation: Situation,
+  ready: ReadonlySet<string>,
+  { service, title }: Target,
+  toStart: (flag: string) => string,
+): readonly string[] {
+  const { wanted, options, cluster } = situation;
+  if (options.allowsDowntime || keepsQuorum(wanted, cluster, ready, service)) return [];
+  return [
+    `${title} needs a restart, during which the others have no quorum. ${quorumRemedy(situation, ready, toStart)}`,
+  ];
+}
+
+function quorumRemedy(
+  { wanted, members }: Situation,
+  ready: ReadonlySet<string>,
+  toStart: (flag: string) => string,
+): string {
   const stopped = members.filter(({ isRunning }) => !isRunning).map(({ service }) => service.name);
   const down = wanted.members.map(({ name }) => name).filter((name) => !ready.has(name));
   if (down.length === 0) return 'To accept that, add --allow-downtime';
-  if (down.every((name) => stopped.includes(name))) return `Add --start ${down.join()}`;
+  if (down.every((name) => stopped.includes(name))) return toStart(`--start ${down.join()}`);
   return `First repair ${down.join(', ')}, or add --allow-downtime`;
 }

@@ -29,6 +29,8 @@ export type ServiceStep =
   | { readonly kind: 'start'; readonly services: readonly Service[]; readonly awaited: readonly Service[] }
   /** Waits for the quorum of the others, and puts the previous settings back if the member fails. */
   | { readonly kind: 'restart'; readonly service: Service }
+  /** Like `restart`, with the whole machine. `neighbour`: the backup, if it runs on that member's machine. */
+  | { readonly kind: 'reboot'; readonly service: Service; readonly neighbour?: Service | undefined }
   /** Whether the service starts after a reboot. `stop` also stops it now. */
   | { readonly kind: 'enable-unit' | 'stop'; readonly service: Service }
   | { readonly kind: 'start-backup'; readonly service: Service; readonly isFirst: boolean };

@@ -60,6 +60,17 @@ export async function restartUnit(shell: RemoteShell, { role }: Service): Promis
   await shell.run(scriptOf(change, ['restart_unit', UNITS[role]]));
 }
 
+/**
+ * Stops the service and begins a reboot. One script does both, so a broken connection cannot leave the service stopped.
+ *
+ * @throws Error if the machine refuses
+ */
+export async function orderReboot(shell: RemoteShell, { role }: Service): Promise<void> {
+  // The shutdown may end the session before it has replied. Only the boot id shows what has happened.
+  const refusal = String(await shell.run(scriptOf(change, ['reboot_machine', UNITS[role]])).catch(() => '')).trim();
+  if (refusal !== '') throw new Error(`the machine refuses to reboot, so the service was started again: ${refusal}`);
+}
+
 export async function lastLogLines(shell: RemoteShell, { role }: Service): Promise<string> {
   const call = ['journalctl', '--unit', UNITS[role], '--no-pager', '--output', 'cat', '--lines', LOG_LINES];
   return (await shell.run(scriptOf('', call))).toString().trimEnd();

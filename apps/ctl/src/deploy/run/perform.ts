@@ -28,8 +28,12 @@ export function printPlan({ host }: Site, { steps, warnings }: Plan, notes: read
 class StepError extends Error {
   readonly step: Plan['steps'][number];
 
-  constructor(step: StepError['step'], number: number, cause: Error) {
-    const remedy = 'When the cause is fixed, the same command continues.';
+  constructor(
+    step: StepError['step'],
+    number: number,
+    cause: Error,
+    remedy = 'When the cause is fixed, the same command continues.',
+  ) {
     super(`step ${number} has failed (${describeStep(step)}): ${cause.message}\n${remedy}`, { cause });
     this.step = step;
   }
@@ -56,7 +60,7 @@ export async function performSteps(
     host.stdout.write(`[${done + i + 1}/${total}] ${describeStep(step)}\n`);
     await host.stdout.flushed();
     const sentences = await performer.perform(step).catch((cause: Error) => {
-      throw new StepError(step, done + i + 1, cause);
+      throw new StepError(step, done + i + 1, cause, context.remedy?.(steps.slice(i)));
     });
     for (const sentence of sentences) host.stdout.write(`${sentence}\n`);
   }

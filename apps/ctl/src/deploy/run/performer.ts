@@ -12,7 +12,7 @@ import { dropMember } from '../folder/drop-member.js';
 import { writeProgress } from '../folder/progress-files.js';
 import { configOf } from '../plan/model.js';
 import type { Progress } from '../plan/progress.js';
-import type { Step } from '../plan/steps.js';
+import type { Plan, Step } from '../plan/steps.js';
 import { enableUnit } from '../remote/machine.js';
 import { copyData, exchangeData, setDataAside, stageDirectory, stopUnit } from '../remote/member-data.js';
 import type { RestoredData } from './restored-data.js';
@@ -25,6 +25,8 @@ export interface PerformerContext extends ServicesContext {
   /** Present until every machine has its copy. */
   readonly data?: RestoredData | undefined;
   readonly signal?: AbortSignal;
+  /** For a command that does not continue by itself: how to perform the rest, which begins with the failed step. */
+  readonly remedy?: (rest: Plan['steps']) => string;
 }
 
 export class Performer {
@@ -61,6 +63,9 @@ export class Performer {
         break;
       case 'restart':
         await this.#services.restart(step.service);
+        break;
+      case 'reboot':
+        await this.#services.reboot(step.service, step.neighbour);
         break;
       case 'enable-unit':
         await enableUnit(shell, step.service);

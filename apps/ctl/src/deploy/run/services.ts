@@ -30,6 +30,7 @@ import {
 import { stopUnit } from '../remote/member-data.js';
 import type { RemoteShell } from '../remote/remote-shell.js';
 import { hasRecorded, tryBackupKey, verifyBackup } from './backup-checks.js';
+import { rebootMachine } from './reboot.js';
 import type { Site } from './site.js';
 import { Waiting } from './waiting.js';
 
@@ -208,6 +209,27 @@ export class Services {
   }
 
   async restart(service: Service): Promise<void> {
+    if (service.role === 'backup') return this.start([service], [], await this.#recordsFromNow(service));
+    await this.#awaitQuorumWithout(service);
+    await this.#awaitRestarted(service, [service]);
+  }
+
+  /** @param neighbour  the backup, if it runs on that member's machine */
+  async reboot(service: Service, neighbour?: Service): Promise<void> {
+    if (service.role === 'member') await this.#awaitQuorumWithout(service);
+    await rebootMachine(this.#site, service);
+    if (service.role === 'member') await this.#awaitRestarted(service, []);
+    const backup = service.role === 'backup' ? service : neighbour;
+    if (backup !== undefined) await this.start([], [backup], await this.#recordsFromNow(backup));
+  }
+
+  /** @returns whether the backup has recorded a restore point since this call */
+  async #recordsFromNow(service: Service): Promise<() => Promise<boolean>> {
+    const nowSeconds = Number(await this.#shell(service).run('date +%s'));
+    return () => hasRecorded(this.#shell(service), this.#context.wanted.backup!, nowSeconds);
+  }
+
+  async #awaitQuorumWithout(service: Service): Promise<void> {
     const { wanted, options } = this.#context;
     const { cluster, host, waitMs } = this.#site;
     // The plan may be minutes old. A new leader may also have been elected a moment ago.
@@ -222,12 +244,16 @@ export class Services {
       await host.sleep(POLL_MS);
     }
     await this.#checkAlarms();
+  }
+
+  /** @param toRestart  the member, unless a reboot has restarted it */
+  async #awaitRestarted(service: Service, toRestart: readonly Service[]): Promise<void> {
     const isReady = async (): Promise<boolean> => {
-      if (!(await cluster.isReady(service.name))) return false;
+      if (!(await this.#site.cluster.isReady(service.name))) return false;
       await this.#checkAlarms();
       return true;
     };
-    await this.start([service], [], isReady).catch(async (cause: Error) => {
+    await this.start(toRestart, [service], isReady).catch(async (cause: Error) => {
       throw new Error(`${cause.message}\n${await this.#putBack(service)}`, { cause });
     });
   }
@@ -266,8 +292,7 @@ export class Services {
     if (isNew && service.dataDirectory !== undefined) await createBackupDirectory(shell, service.dataDirectory);
     const { previousBackup } = this.#recordOf(service).pending ?? {};
     await this.record(service, { destination: backup.to, pending: { isFirstStart: isFirst, previousBackup } });
-    const nowSeconds = Number(await shell.run('date +%s'));
-    await this.start([service], [], () => hasRecorded(shell, backup, nowSeconds)).catch(async (cause: Error) => {
+    await this.start([service], [], await this.#recordsFromNow(service)).catch(async (cause: Error) => {
       throw new Error([cause.message, ...(await this.#putBackBackup(service))].join('\n'), { cause });
     });
     host.stdout.write(`Reading all files of ${backup.to}\n`);

@@ -36,6 +36,8 @@ export interface Site extends SiteOptions, Machines {
 export interface Machines<Shell = RemoteShell> extends AsyncDisposable {
   /** By machine. Those that are unreachable are missing. */
   readonly shells: ReadonlyMap<string, Shell>;
+  /** Replaces the shell of a machine whose connection has ended. @throws as the first login; it can then be repeated */
+  reconnect(machine: string): Promise<Shell>;
 }
 
 /** Opens a root shell on the machines of these services. */
@@ -64,7 +66,7 @@ export async function openSite(
     cluster[Symbol.dispose]();
     await machines[Symbol.asyncDispose]();
   };
-  return { ...options, host, folder, cluster, shells: machines.shells, [Symbol.asyncDispose]: close };
+  return { ...options, host, folder, cluster, ...machines, [Symbol.asyncDispose]: close };
 }
 
 /** Logs in to one machine after the other, because each may ask a question. It warns of those that are unreachable. */
@@ -81,17 +83,23 @@ export async function logInToAll<Shell extends AsyncDisposable>(
     await Promise.all([...shells.values()].map((shell) => shell[Symbol.asyncDispose]()));
     if (sockets !== undefined) await rm(sockets, { recursive: true, force: true });
   };
-  for (const [i, machine] of machines.entries()) {
+  const logIn = async (machine: string): Promise<Shell> => {
+    await shells.get(machine)?.[Symbol.asyncDispose]();
+    const controlPath = sockets && join(sockets, String(machines.indexOf(machine)));
+    const shell = await open({ machine, user, controlPath });
+    shells.set(machine, shell);
+    return shell;
+  };
+  for (const machine of machines) {
     try {
-      const controlPath = sockets && join(sockets, String(i));
-      shells.set(machine, await open({ machine, user, controlPath }));
+      await logIn(machine);
     } catch (error) {
       if (!(error instanceof UnreachableError)) throw await close().then(() => error);
       const remedy = `\`ssh ${machine}\` must work, with --ssh-user or your SSH configuration`;
       host.stderr.write(`Warning: ${machine} is unreachable. ${remedy}:\n${error.message.replace(/^/gm, '  ')}\n`);
     }
   }
-  return { shells, [Symbol.asyncDispose]: close };
+  return { shells, reconnect: logIn, [Symbol.asyncDispose]: close };
 }
 
 /** Records in the folder whether this machine needs SSH to reach the members, which must be running. */

@@ -48,3 +48,15 @@ restart_unit() {
   systemctl enable --quiet "$1"
   systemctl restart --no-block "$1"
 }
+
+# reboot_machine UNIT: a member that stops before the network does hands its leadership over, and tells its clients.
+# If the reboot is refused, it starts the unit again, and prints why.
+reboot_machine() {
+  local status=0 text
+  text=$(systemctl stop "$1" 2>&1 && systemctl reboot 2>&1) || status=$?
+  # The shutdown itself may end systemctl with a signal.
+  if ((status > 0 && status <= 128)); then
+    systemctl start --no-block "$1" || true
+    echo "${text:-systemctl has exited with $status}"
+  fi
+}
