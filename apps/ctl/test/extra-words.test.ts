@@ -8,7 +8,7 @@ import { useMemoryClusters } from './memory-cluster.js';
 const run = (line: string, stdin = ''): Promise<Ran> => runInProcess(line.split(' '), { stdin });
 
 /** They take any number of words, and use or refuse each one. */
-const UNLIMITED = ['lock', 'cert renew', 'cert check', 'cluster init'];
+const UNLIMITED = ['lock', 'cert renew', 'cert check', 'cluster init', 'cluster restart'];
 
 function pathsOf({ commands = [] }: Command): string[] {
   return commands.flatMap((each) => [nameOf(each), ...pathsOf(each).map((path) => `${nameOf(each)} ${path}`)]);

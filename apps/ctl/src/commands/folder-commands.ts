@@ -9,7 +9,7 @@ export const DIR: Flag = {
   name: 'dir',
   type: 'string',
   initial: 'cluster',
-  usage: 'cluster folder, which cluster init creates',
+  usage: 'cluster folder, which cluster init creates; the folder of a loaded env replaces the default',
 };
 export const SSH_USER: Flag = {
   name: 'ssh-user',

@@ -6,6 +6,7 @@ import { rpc } from '@kontiki/proto';
 import { formatDuration } from '@kontiki/std';
 import { nodeFileSystem } from '@kontiki/std/node';
 import { Checksum } from '../backup/hashes.js';
+import type { Encryptor } from '../backup/storage/encryption.js';
 import { writeChunks } from '../files/write-chunks.js';
 import { humanBytes } from '../formats/human-bytes.js';
 import { releaseBuffers } from '../process/buffer-collector.js';
@@ -25,11 +26,17 @@ const CHECKSUM_BYTES = 32;
 const CATCH_UP_MS = 30_000;
 
 /** Saves a current snapshot of the only endpoint, and logs nothing. @throws Exit, CallError */
-export async function saveSnapshotFile(settings: Settings, host: Host, path: string): Promise<void> {
+export async function saveSnapshotFile(
+  settings: Settings,
+  host: Host,
+  path: string,
+  encryptor?: Encryptor,
+): Promise<void> {
   const log = new Log({ write: () => {} });
   await using session = await Session.open(settings, log);
   await catchUp(session, { timeoutMs: CATCH_UP_MS });
-  await writeFile(path, receive({ session, host, log, limit: {}, version: '' }), log);
+  const chunks = receive({ session, host, log, limit: {}, version: '' });
+  await writeFile(path, encryptor?.encrypt(chunks) ?? chunks, log);
 }
 
 interface Source {

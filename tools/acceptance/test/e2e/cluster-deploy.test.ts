@@ -94,7 +94,13 @@ describe.skipIf(!canCreateMachines())('cluster deploy', () => {
       expect(
         (await rig.run('kontikictl endpoint status --write-out json')).match(/"dbSizeQuota":3000000000/g),
       ).toHaveLength(3);
-      await rig.run(`kontikictl snapshot status ${DIR}/before-upgrade.db`);
+      expect(await rig.run(`kontikictl snapshot status ${DIR}/before-upgrade.db`, 1)).toContain('is encrypted');
+      await rig.run(`kontikictl snapshot status ${DIR}/before-upgrade.db --identity-file ${DIR}/backup.key`);
+      expect(
+        await rig.run(
+          `kontikictl cluster restore --dir ${DIR} --snapshot ${DIR}/before-upgrade.db --replace-data --dry-run`,
+        ),
+      ).toMatch(/Restore point: revision \d+ in .*before-upgrade.db/);
       expect(await rig.run(`${DEPLOY} --package kontiki_1_all.deb`, 1)).toContain('add --allow-downgrade');
       const upgrade = readFileSync(rig.at("ann's cluster/before-upgrade.db"));
       await rig.run(`${DEPLOY} --package kontiki_1_all.deb --allow-downgrade && ${DEPLOY} --package new.deb`);
@@ -123,6 +129,19 @@ describe.skipIf(!canCreateMachines())('cluster deploy', () => {
       const [fetch] = /^ {2}ssh .*/m.exec(await rig.run(DEPLOY, 1))!;
       await rig.run(`${fetch} && ${DEPLOY}`);
     }
+  });
+
+  it('restarts all services under a writer, and does not reboot the machine on which it runs', async () => {
+    await found();
+    const before = rig.processes();
+    const text = await rig.run(`${WRITER}\nkontikictl cluster restart && touch stop && wait $writer`);
+    expect(text).toContain('All restarted services are ready');
+    expect(rig.processes()).toHaveLength(before.length);
+    expect(rig.processes().filter((pid) => before.includes(pid))).toEqual([]);
+    const stored = (await rig.run('kontikictl get load/ --prefix --keys-only')).split('\n');
+    expect(stored).toEqual(expect.arrayContaining(readFileSync(rig.at('written'), 'utf8').trim().split('\n')));
+    // These machines share the operator's kernel.
+    expect(await rig.run('kontikictl cluster restart m2 --reboot --dry-run', 1)).toContain('is on this machine');
   });
 
   it('puts previous settings back, and starts only what is named', async () => {

@@ -9,6 +9,7 @@ import { join, posix, resolve, sep } from 'node:path';
 import { decodeText } from '@kontiki/daemon/flags';
 import { commonNameOf, readCertificates } from '@kontiki/daemon/tls';
 import { lastDelivery } from '../../administration/delivery.js';
+import type { Encryptor } from '../../backup/storage/encryption.js';
 import { isSameAuthority } from '../../certificates/chain.js';
 import { type ClusterFolder, type Holder, withInitialCluster } from '../../cluster-folder/cluster-folder.js';
 import { readOwnCertificate } from '../../cluster-folder/holder-files.js';
@@ -148,13 +149,17 @@ export async function readRemaining(
 
 async function readDeploySettings(text: string, warn: (sentence: string) => void): Promise<BackupSettings | undefined> {
   const settings = parseDeploySettings(text, warn);
-  if (settings === undefined) return undefined;
-  const { ageEncryptor } = await import('../../backup/storage/age.js');
-  ageEncryptor([
-    ...settings.recipients,
-    ...settings.flags.flatMap((flag) => /^--recipient=(.*)/.exec(flag)?.[1]?.split(',') ?? []),
-  ]);
+  if (settings !== undefined) await encryptorOf(settings);
   return settings;
+}
+
+/** For the same recipients as the backup service. @throws BackupError if one is invalid */
+export async function encryptorOf({ recipients, flags }: BackupSettings): Promise<Encryptor> {
+  const { ageEncryptor } = await import('../../backup/storage/age.js');
+  return ageEncryptor([
+    ...recipients,
+    ...flags.flatMap((flag) => /^--recipient=(.*)/.exec(flag)?.[1]?.split(',') ?? []),
+  ]);
 }
 
 /** A member must never get a certificate with which it cannot start. */

@@ -10,6 +10,7 @@ import { failedWith } from '../../session/error-kinds.js';
 import { saveSnapshotFile } from '../../snapshot/download.js';
 import { dropMember } from '../folder/drop-member.js';
 import { writeProgress } from '../folder/progress-files.js';
+import { encryptorOf } from '../folder/wanted.js';
 import { configOf } from '../plan/model.js';
 import type { Progress } from '../plan/progress.js';
 import type { Plan, Step } from '../plan/steps.js';
@@ -18,6 +19,9 @@ import { copyData, exchangeData, setDataAside, stageDirectory, stopUnit } from '
 import type { RestoredData } from './restored-data.js';
 import { awaitPromotion, compareMembers, tryPassword } from './result-checks.js';
 import { Services, type ServicesContext } from './services.js';
+
+const ENCRYPTED_NOTE =
+  "It is encrypted like the backup. To read it, name the backup's secret key with --identity-file.";
 
 export interface PerformerContext extends ServicesContext {
   /** As the folder has recorded it. */
@@ -97,8 +101,9 @@ export class Performer {
       case 'snapshot': {
         await using admin = await cluster.connect(step.service.name);
         const sentences = await moveAside(folder.at(step.file));
-        await saveSnapshotFile(admin.settings, host, folder.at(step.file));
-        return sentences;
+        const encryptor = wanted.backup && (await encryptorOf(wanted.backup));
+        await saveSnapshotFile(admin.settings, host, folder.at(step.file), encryptor);
+        return encryptor === undefined ? sentences : [...sentences, ENCRYPTED_NOTE];
       }
       case 'enable-auth': {
         const { ready } = await cluster.survey();
