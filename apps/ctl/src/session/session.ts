@@ -103,11 +103,20 @@ export class Session implements AsyncDisposable {
     return method.responseType.decode(response);
   }
 
-  /** Reads a stream from any endpoint that serves it. @throws CallError */
-  async *read<Item>(options: StreamRead<Item>): AsyncGenerator<Item, void> {
+  /**
+   * Reads a stream from any endpoint that serves it.
+   *
+   * @param limit  for the whole read
+   * @throws CallError
+   */
+  async *read<Item>(
+    options: Omit<StreamRead<Item>, 'signal'>,
+    limit: Pick<CallOptions, 'timeoutMs'> = {},
+  ): AsyncGenerator<Item, void> {
+    const signal = limit.timeoutMs === undefined ? undefined : AbortSignal.timeout(Math.max(limit.timeoutMs, 1));
     const { connection, endpoints } = this.client;
     try {
-      yield* readStream(connection.calls, endpoints.length, options);
+      yield* readStream(connection.calls, endpoints.length, { ...options, signal });
     } catch (error) {
       throw error instanceof CallError ? error : this.failure(error, options.path);
     }

@@ -113,7 +113,6 @@ async function streamRange(
     }
   }
   let response = rpc.RangeResponse.create();
-  const signal = AbortSignal.timeout(Math.max(timeoutMs, 1));
-  for await (const soFar of session.read({ path, timeoutMs, signal, read })) response = soFar;
+  for await (const soFar of session.read({ path, timeoutMs, read }, { timeoutMs })) response = soFar;
   return response;
 }
