@@ -16,9 +16,13 @@ export interface ShellOptions extends Omit<SshTarget, 'machine'> {
   readonly askPassword: AskPassword;
   /** Gets lines about a slow login. */
   readonly report?: (text: string) => void;
+  /** Whether its scripts change nothing. It then neither takes the machine's lock nor waits for it. */
+  readonly onlyReads?: boolean;
+  /** Ends the connection. */
+  readonly signal?: AbortSignal | undefined;
 }
 
-/** A root shell on one machine. While it is open, no other deployment gets one. */
+/** A root shell on one machine. While it is open, no other deployment gets one, unless it only reads. */
 export class RemoteShell implements AsyncDisposable {
   readonly target: SshTarget;
   readonly #ssh: ChildProcessWithoutNullStreams;
@@ -30,12 +34,14 @@ export class RemoteShell implements AsyncDisposable {
   #heartbeat: NodeJS.Timeout | undefined;
   #queue: Promise<unknown> = Promise.resolve();
 
-  private constructor(machine: string, { user, controlPath, askPassword, report = () => {} }: ShellOptions) {
+  private constructor(machine: string, options: ShellOptions) {
+    const { user, controlPath, isBatch = false, askPassword, report = () => {}, signal } = options;
     this.target = { machine, user, controlPath };
     const sudo = new SudoDialogue(machine, askPassword);
-    this.#ssh = startSsh(this.target, 'yes', BECOME_ROOT);
+    this.#ssh = startSsh({ ...this.target, isBatch }, 'yes', BECOME_ROOT);
     this.#endReport = reportSlowLogin(this.#ssh, machine, report);
     this.#chunks = this.#ssh.stdout[Symbol.asyncIterator]();
+    signal?.addEventListener('abort', () => this.#ssh.kill(), { once: true });
     this.#closed = once(this.#ssh, 'close').catch((error: Error) => {
       this.#errors = `${error.message}: install the OpenSSH client`;
     });
@@ -61,7 +67,7 @@ export class RemoteShell implements AsyncDisposable {
     } finally {
       shell.#endReport();
     }
-    shell.#ssh.stdin.write(serve);
+    shell.#ssh.stdin.write(`${options.onlyReads ? 'ONLY_READS=1\n' : ''}${serve}`);
     const status = await shell.#readLine();
     if (status !== 'ok') {
       await shell[Symbol.asyncDispose]();

@@ -11,18 +11,22 @@ export const SSH_FAILED = 255;
 const SLOW_LOGIN_MS = 3000;
 
 /** `ssh` could not connect or log in, or its connection broke. */
-export class UnreachableError extends Error {}
+export class UnreachableError extends Error {
+  override readonly name = 'UnreachableError';
+}
 
 export interface SshTarget {
   readonly machine: string;
   readonly user: string;
   /** A socket in a private directory. Through it, further connections need no login. */
   readonly controlPath: string | undefined;
+  /** Whether a login fails instead of asking for a password or a confirmation. */
+  readonly isBatch?: boolean;
 }
 
 /** @param isMaster  whether this process creates the control socket */
 export function startSsh(
-  { machine, user, controlPath }: SshTarget,
+  { machine, user, controlPath, isBatch }: SshTarget,
   isMaster: 'yes' | 'no',
   command: string,
 ): ChildProcessWithoutNullStreams {
@@ -33,6 +37,7 @@ export function startSsh(
     'LogLevel=INFO',
     // The machine needs neither the user's agent nor forwarded ports.
     ...['ForwardAgent=no', 'ClearAllForwardings=yes'],
+    ...(isBatch ? ['BatchMode=yes'] : []),
     ...(controlPath === undefined ? [] : [`ControlMaster=${isMaster}`, 'ControlPersist=no']),
   ];
   const login = user === '' ? [] : ['-l', user];

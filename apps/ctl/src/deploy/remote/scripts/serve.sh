@@ -1,7 +1,8 @@
 # shellcheck shell=bash
-# Takes the machine's lock, and serves requests: two lengths, a script and its input. A script runs only when it has
-# arrived completely, and runs to its end even if the connection breaks. The session, and with it the lock, ends with
-# its input, after three minutes without a heartbeat or a piece of a transfer, or when a script exceeds its time limit.
+# Takes the machine's lock unless ONLY_READS is set, and serves requests: two lengths, a script and its input. A script
+# runs only when it has arrived completely, and runs to its end even if the connection breaks. The session, and with it
+# the lock, ends with its input, after three minutes without a heartbeat or a piece of a transfer, or when a script
+# exceeds its time limit.
 #
 # Only dd touches the connection: head may read ahead, and the cat of uutils locks a pipe while it waits.
 # bash reads this file from the same input as the requests, so it is one block, and nothing may follow it.
@@ -52,8 +53,10 @@
   export PATH="$PATH:/usr/local/bin:/usr/sbin:/sbin" LC_ALL=C
   export -f time_limit
   cd / && exec 9>> /run/kontiki-deploy.lock || exit
-  flock -w 5 9 || { echo "locked by process $(< /run/kontiki-deploy.lock)"; exit; }
-  echo $$ > /run/kontiki-deploy.lock
+  if [ -z "${ONLY_READS:-}" ]; then
+    flock -w 5 9 || { echo "locked by process $(< /run/kontiki-deploy.lock)"; exit; }
+    echo $$ > /run/kontiki-deploy.lock
+  fi
   # Requests are kept in memory, so that a machine whose disk is full or broken can be inspected and stopped.
   place=/run large=
   (($(stat -f -c '%a * %S' /run) > 3 * MAX_SMALL_BYTES)) || place=/var/tmp
