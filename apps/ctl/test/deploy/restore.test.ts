@@ -4,6 +4,7 @@ import { bumpAbove } from '../../src/backup/read/bump-step.js';
 import { pemOf } from '../../src/certificates/chain.js';
 import { describeMembers, describeStep } from '../../src/deploy/plan/describe.js';
 import { BACKUP_VARIABLES, type DataDirectory, type Found } from '../../src/deploy/plan/model.js';
+import { planDeployment } from '../../src/deploy/plan/plan.js';
 import type { RestoreRecord } from '../../src/deploy/plan/progress.js';
 import { droppedMembers, planRestore } from '../../src/deploy/plan/restore.js';
 import { machineRefusals, type RestoreOptions } from '../../src/deploy/plan/restore-refusals.js';
@@ -325,6 +326,23 @@ describe('a drill', () => {
     const plan = restore(w, { options: { overwrites: true }, found: { writer } });
     expect(plan).toMatchObject({ refusal: '', left: [], warning: expect.stringContaining('only read') });
     expect(plan.lines.filter((line) => line.startsWith('backup'))).toEqual([]);
+  });
+
+  it("deploys to its own cluster, and leaves the other cluster's backup alone", () => {
+    const w = world();
+    Object.assign(w.machines.backup.files, {
+      'ca.crt': pemOf(otherCa),
+      [BACKUP_VARIABLES]: 'ETCDCTL_ENDPOINTS=https://10.9.9.1:2379',
+    });
+    w.folder.m2['config.yml'] += 'heartbeat-interval: 200\n';
+    const { wanted, found } = inputsOf(w);
+    const other = [expect.stringContaining('belongs to another cluster')];
+    const plan = planDeployment({ ...wanted, backupUser: undefined }, found, { overwrites: true });
+    expect(plan).toMatchObject({ refusals: [], left: [], warnings: other });
+    expect(new Set(plan.steps.flatMap((step) => ('service' in step ? step.service.name : [])))).toEqual(
+      new Set(['m2']),
+    );
+    expect(planDeployment(wanted, found, {})).toMatchObject({ refusals: [], left: other });
   });
 
   it("starts no second backup in another cluster's bucket", () => {

@@ -37,9 +37,9 @@ export class DeployedMachines {
   #sandbox!: Sandbox;
   #session!: GuideSession;
 
-  static async create() {
+  static async create(machines = MACHINES) {
     const rig = new DeployedMachines();
-    rig.#sandbox = await Sandbox.create(`<!-- machines ${MACHINES.join(' ')} -->`, findPrograms());
+    rig.#sandbox = await Sandbox.create(`<!-- machines ${machines.join(' ')} -->`, findPrograms());
     rig.#session = new GuideSession(rig.#sandbox, { timeoutMs: 900_000 });
     await rig.run(INTERRUPTED);
     return rig;

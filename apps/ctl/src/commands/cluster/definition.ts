@@ -137,7 +137,8 @@ const RESTORE_FLAGS: readonly Flag[] = [
   {
     name: 'from',
     type: 'string',
-    usage: 'directory on this machine, or s3://bucket/prefix (default: the backup of deploy.yml)',
+    usage:
+      "directory on this machine, s3://bucket/prefix, or another cluster's folder (default: the backup of deploy.yml)",
   },
   { name: 'snapshot', type: 'string', usage: 'restore this snapshot file instead of a backup' },
   {

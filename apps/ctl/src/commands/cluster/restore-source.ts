@@ -12,12 +12,15 @@ import { BackupReader } from '../../backup/read/backup-reader.js';
 import { formatExactPoint, parsePoint } from '../../backup/read/point.js';
 import { openPoint, type RestorePoint } from '../../backup/read/restore-point.js';
 import type { Storage } from '../../backup/storage/storage.js';
+import { ClusterFolder } from '../../cluster-folder/cluster-folder.js';
 import { BACKUP_KEY_FILE, DEPLOY_FILE } from '../../cluster-folder/names.js';
 import type { Invocation } from '../../command-line/command.js';
 import type { Flags } from '../../command-line/flag.js';
 import { isBucket } from '../../deploy/folder/deploy-settings.js';
+import { readWanted } from '../../deploy/folder/wanted.js';
 import { parseOldDataName } from '../../deploy/plan/way-back.js';
 import { remoteBackup } from '../../deploy/remote/remote-backup.js';
+import { RemoteShell } from '../../deploy/remote/remote-shell.js';
 import { fetchWayBack } from '../../deploy/run/old-data.js';
 import type { RestoreSource, SourceOptions } from '../../deploy/run/restored-data.js';
 
@@ -40,10 +43,55 @@ export function requestOf(flags: Flags): string {
 export async function openSource(invocation: Invocation, options: SourceOptions): Promise<RestoreSource> {
   const { flags } = invocation;
   const { folder } = options;
-  if (folder.has(BACKUP_KEY_FILE)) flags.setDefault('identity-file', folder.at(BACKUP_KEY_FILE));
+  const from = flags.text('from');
+  const named = from !== '' && ClusterFolder.exists(from) ? await ClusterFolder.open(from) : undefined;
+  const owner = named ?? folder;
+  if (owner.has(BACKUP_KEY_FILE)) flags.setDefault('identity-file', owner.at(BACKUP_KEY_FILE));
   flags.setDefault('temp-dir', options.work);
   if (flags.isSet('way-back')) return openWayBack(flags, options);
-  return flags.isSet('snapshot') ? openSnapshot(invocation, options) : openBackupPoint(flags, options);
+  if (flags.isSet('snapshot')) return openSnapshot(invocation, options);
+  if (named !== undefined) return openPointOfFolder(invocation, named, options);
+  const isOwn = !flags.isSet('from') || from === options.wanted.backup?.to;
+  const storage =
+    flags.isSet('from') && !(isUrl(from) && isOwn) ? await openStorage(flags, from) : await storageOf(flags, options);
+  return openBackupPoint(flags, options, storage, isOwn);
+}
+
+/** For a drill: reads the backup that another folder describes, and takes no lock on its machine. */
+async function openPointOfFolder(
+  { flags, host }: Invocation,
+  folder: ClusterFolder,
+  options: SourceOptions,
+): Promise<RestoreSource> {
+  const wanted = await readWanted(folder);
+  const [theirs, ours] = [wanted, options.wanted].map(({ services }) => services.find(({ role }) => role === 'backup'));
+  const { backup } = wanted;
+  const isRemote = backup !== undefined && !isBucket(backup.to);
+  const isOwn = backup?.to === options.wanted.backup?.to && (!isRemote || theirs?.machine === ours?.machine);
+  const shell = !isRemote
+    ? undefined
+    : await RemoteShell.open(theirs!.machine, {
+        ...{ onlyReads: true, controlPath: undefined },
+        user: flags.isSet('ssh-user') ? flags.text('ssh-user') : (folder.state.ssh?.user ?? ''),
+        askPassword: (prompt) => host.stdin.askSecret(prompt, 'stderr'),
+        report: (text) => host.stderr.write(text),
+      }).catch((cause: Error) => {
+        const remedy = `\`ssh ${theirs!.machine}\` must work, with --ssh-user or your SSH configuration`;
+        throw new Error(`the backup of ${folder.path} cannot be read: ${cause.message}\n${remedy}`, { cause });
+      });
+  try {
+    const source = await openBackupPoint(
+      flags,
+      options,
+      await storageOf(flags, { ...options, folder, wanted, shell }),
+      isOwn,
+    );
+    const close = (): PromiseLike<void> | undefined => shell?.[Symbol.asyncDispose]();
+    return { ...source, [Symbol.asyncDispose]: () => Promise.resolve(source[Symbol.asyncDispose]()).finally(close) };
+  } catch (error) {
+    await shell?.[Symbol.asyncDispose]();
+    throw error;
+  }
 }
 
 async function openSnapshot(invocation: Invocation, { point }: SourceOptions): Promise<RestoreSource> {
@@ -90,8 +138,13 @@ async function describeSnapshot(
   };
 }
 
-async function openBackupPoint(flags: Flags, options: SourceOptions): Promise<RestoreSource> {
-  const storage = await storageOf(flags, options);
+/** @param isOwn  whether the storage is where the backup of the restored cluster writes */
+async function openBackupPoint(
+  flags: Flags,
+  options: SourceOptions,
+  storage: Storage,
+  isOwn: boolean,
+): Promise<RestoreSource> {
   const reader = new BackupReader({ storage, scratch: scratchOf(flags), decryptor: await openDecryptor(flags) });
   const found = await openPoint(reader, {
     point: options.point === undefined ? pointOf(flags, 'at') : parsePoint(options.point, 0)!,
@@ -106,7 +159,7 @@ async function openBackupPoint(flags: Flags, options: SourceOptions): Promise<Re
   const writer = {
     peerUrls,
     time: new Date(written.at.timeMs).toISOString(),
-    destination: !flags.isSet('from') || flags.text('from') === backup?.to ? backup?.to : undefined,
+    destination: isOwn ? backup?.to : undefined,
     isForRecipient: written.file.recipients.some((each) => backup?.recipients.includes(each)),
   };
   return {
@@ -140,9 +193,7 @@ async function peerUrlsIn(snapshot: File): Promise<readonly string[]> {
 }
 
 async function storageOf(flags: Flags, { folder, wanted: { backup }, shell }: SourceOptions): Promise<Storage> {
-  const from = flags.text('from');
-  if (flags.isSet('from') && !(isUrl(from) && from === backup?.to)) return openStorage(flags, from);
-  const remedy = 'name a copy of the backup with --from, or a snapshot with --snapshot';
+  const remedy = 'name a copy of the backup with --from, or the folder of its cluster, or a snapshot with --snapshot';
   if (backup === undefined) throw new Error(`${folder.at(DEPLOY_FILE)} describes no backup: ${remedy}`);
   if (!isBucket(backup.to)) {
     if (shell === undefined) throw new Error(`the backup is on ${backup.machine}, which is unreachable: ${remedy}`);

@@ -2,12 +2,13 @@
  * Decides what a deployment does. The plan depends only on the folder and on what was found, so the next run finishes
  * one that was interrupted.
  */
+import { DEPLOY_FILE } from '../../cluster-folder/names.js';
 import { planBackup } from './backup.js';
 import { planMembers, planPromotions } from './member-restarts.js';
 import type { DeployOptions, Found, Wanted } from './model.js';
 import { planNewCluster } from './new-cluster.js';
 import { configureSteps, updateSteps } from './package-and-files.js';
-import { refusalsOf } from './refusals.js';
+import { isOtherBackup, refusalsOf } from './refusals.js';
 import { type Situation, situationOf, type Target } from './situation.js';
 import { type Outcome, type Phase, type Plan, planPhases, type Step } from './steps.js';
 
@@ -26,7 +27,11 @@ const PHASES: readonly Phase<Situation>[] = [
 export function planDeployment(wanted: Wanted, found: Found, options: DeployOptions): Plan {
   const situation = situationOf(wanted, found, options);
   const empty = emptyBystanders(situation);
-  const isKept = (target: Target): boolean => !empty.includes(target);
+  // A drill's folder may name the backup from which its cluster was restored.
+  const foreign = situation.targets.filter(
+    (each) => situation.isFounded && isFull(situation) && isOtherBackup(each, situation),
+  );
+  const isKept = (target: Target): boolean => !empty.includes(target) && !foreign.includes(target);
   const plan = planPhases(PHASES, {
     ...situation,
     targets: situation.targets.filter(isKept),
@@ -36,7 +41,14 @@ export function planDeployment(wanted: Wanted, found: Found, options: DeployOpti
     ({ title }) =>
       `${title} has no data, and was left alone. Mount its disk, or replace it: see docs/guides/lose-a-member.md`,
   );
-  return { ...plan, left: [...plan.left, ...left] };
+  const warnings = [...plan.warnings];
+  // A folder that has a certificate for its backup expects one to run.
+  for (const { title } of foreign) {
+    (wanted.backupUser === undefined ? warnings : left).push(
+      `${title} belongs to another cluster, and was left alone. Name another backup-machine in ${DEPLOY_FILE}, or delete that file`,
+    );
+  }
+  return { ...plan, left: [...plan.left, ...left], warnings };
 }
 
 /** A member that has lost its data is replaced with a quorum, so it must not keep the others from starting. */

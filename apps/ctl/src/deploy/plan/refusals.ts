@@ -11,10 +11,13 @@ import { dataPathsOf, isSetAside, REMOVED } from './data-directories.js';
 import { certificatesIn, unknownFiles } from './files.js';
 import { loweredLimit } from './limits.js';
 import { differences, forcesNewCluster, identityChanges, mayBootstrap, settingOf } from './member-config.js';
-import { BACKUP_VARIABLES, configOf, configPathOf, endpointsIn, MEMBER_HOME, UNITS } from './model.js';
+import { BACKUP_VARIABLES, configOf, configPathOf, endpointsIn, MEMBER_HOME, UNITS, type Wanted } from './model.js';
 import type { Situation, Target } from './situation.js';
 
 type Rule = (target: Target, situation: Situation) => string | undefined;
+
+/** What tells the machines of this cluster from those of another. */
+type Ownership = { readonly wanted: Pick<Wanted, 'members' | 'authorities'> };
 
 const START_OVER = 'docs/reference/deploy.md#start-over';
 
@@ -46,7 +49,7 @@ function alone(target: Target, situation: Situation): Situation {
 }
 
 /** Whether the machine has the backup of a cluster with another CA and other members. No flag lets a command change it. */
-export function isOtherBackup({ service, facts }: Target, situation: Situation): boolean {
+export function isOtherBackup({ service, facts }: Pick<Target, 'service' | 'facts'>, situation: Ownership): boolean {
   const hosts = situation.wanted.members.map(({ clientUrl }) => hostOf(clientUrl));
   return (
     service.role === 'backup' &&
@@ -77,7 +80,7 @@ export const untriedSettings: Rule = ({ service, config }, { wanted }) => {
   return `has not got the folder's ${keys.join(', ')} yet. Undo that change, or deploy it first. For a stopped member, or without a quorum, run \`${filesOnly}\``;
 };
 
-function hasOtherCa(text: string | undefined, { wanted }: Situation): boolean {
+function hasOtherCa(text: string | undefined, { wanted }: Ownership): boolean {
   const trusted = certificatesIn(text);
   return trusted.length > 0 && !trusted.some((ca) => wanted.authorities.some((each) => isSameAuthority(ca, each)));
 }

@@ -71,10 +71,7 @@ export class RemoteShell implements AsyncDisposable {
     const status = await shell.#readLine();
     if (status !== 'ok') {
       await shell[Symbol.asyncDispose]();
-      throw new Error(
-        `another deployment is running on ${machine} (${status}): wait until it has ended. ` +
-          'If none is, two names in the folder lead to this machine: use one of them',
-      );
+      throw lockedError(machine, status);
     }
     shell.#errors = '';
     shell.#heartbeat = setInterval(() => shell.#ssh.stdin.write('\n'), HEARTBEAT_MS).unref();
@@ -101,6 +98,13 @@ export class RemoteShell implements AsyncDisposable {
     });
     this.#queue = result.catch(() => undefined);
     return result;
+  }
+
+  /** Takes the lock for a shell that has only read so far. No script may be running. @throws Error, as {@link open} */
+  async lock(): Promise<void> {
+    this.#ssh.stdin.write('lock\n');
+    const status = await this.#readLine();
+    if (status !== 'ok') throw lockedError(this.target.machine, status);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -134,4 +138,11 @@ export class RemoteShell implements AsyncDisposable {
     await this.#closed;
     throw new UnreachableError(this.#errors.trim() || 'the SSH connection has ended');
   }
+}
+
+function lockedError(machine: string, status: string): Error {
+  return new Error(
+    `another deployment is running on ${machine} (${status}): wait until it has ended. ` +
+      'If none is, two names in the folder lead to this machine: use one of them',
+  );
 }

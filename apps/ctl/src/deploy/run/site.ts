@@ -12,7 +12,9 @@ import type { ClusterFolder } from '../../cluster-folder/cluster-folder.js';
 import { hostOf, portOf } from '../../formats/member-address.js';
 import type { Host } from '../../process/host.js';
 import type { Service } from '../plan/model.js';
-import { RemoteShell } from '../remote/remote-shell.js';
+import { isOtherBackup } from '../plan/refusals.js';
+import { inspect } from '../remote/inspect.js';
+import { RemoteShell, type ShellOptions } from '../remote/remote-shell.js';
 import { type SshTarget, UnreachableError } from '../remote/ssh.js';
 import { TunnelledCluster } from './tunnelled-cluster.js';
 
@@ -59,7 +61,11 @@ export async function openSite(
       untried = '';
       return lastPassword;
     };
-    return RemoteShell.open(target.machine, { ...target, askPassword, report: (text) => host.stderr.write(text) });
+    const options = { ...target, askPassword, report: (text: string) => host.stderr.write(text) };
+    const here = services.filter(({ machine }) => machine === target.machine);
+    return here.every(({ role }) => role === 'backup')
+      ? openBackupMachine(folder, here[0]!, options)
+      : RemoteShell.open(target.machine, options);
   });
   const cluster = new TunnelledCluster(host, folder, options);
   const close = async (): Promise<void> => {
@@ -67,6 +73,22 @@ export async function openSite(
     await machines[Symbol.asyncDispose]();
   };
   return { ...options, host, folder, cluster, ...machines, [Symbol.asyncDispose]: close };
+}
+
+/** Another cluster's backup is only read, as in a drill, so its machine stays free for that cluster's commands. */
+async function openBackupMachine(folder: ClusterFolder, service: Service, options: ShellOptions): Promise<RemoteShell> {
+  const shell = await RemoteShell.open(service.machine, { ...options, onlyReads: true });
+  try {
+    const authorities = [...(await folder.authorities()).values()].map(([ca]) => ca!);
+    const wanted = { members: folder.state.members, authorities };
+    // The survey reports why a machine cannot be inspected.
+    const facts = await inspect(shell, service).catch(() => undefined);
+    if (facts === undefined || !isOtherBackup({ service, facts }, { wanted })) await shell.lock();
+    return shell;
+  } catch (error) {
+    await shell[Symbol.asyncDispose]();
+    throw error;
+  }
 }
 
 /** Logs in to one machine after the other, because each may ask a question. It warns of those that are unreachable. */

@@ -69,6 +69,13 @@
   echo ok
   while echo "$IDLE_SECONDS" >&8 && read -r script input; do
     [ -n "$script" ] || continue
+    # A session that has only read so far asks for the lock.
+    if [ "$script" = lock ]; then
+      flock -w 5 9 || { echo "locked by process $(< /run/kontiki-deploy.lock)"; exit; }
+      echo $$ > /run/kontiki-deploy.lock
+      echo ok
+      continue
+    fi
     export INPUT=$WORK/input
     full=
     if ((input > MAX_SMALL_BYTES)); then
