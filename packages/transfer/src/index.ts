@@ -22,7 +22,7 @@ export {
 } from './actions/restore.js';
 export type { ChangedKey } from './actions/review.js';
 export { type Report, resumePlan, runPlan } from './actions/run.js';
-export { rangeOf, type Selected, selectedStore } from './actions/selection.js';
+export { pagesOf, rangeOf, type Selected, selectedStore } from './actions/selection.js';
 export { planUndo, readWrites, type UndoPlan, type Write, writesOf } from './actions/undo.js';
 export {
   decodeText,
@@ -39,6 +39,7 @@ export type { Entry, Note } from './entries.js';
 export { type ExportChunk, type ExportOptions, exportKeys } from './export.js';
 export { type FormatOptions, formatKeys, type Pair } from './format-keys.js';
 export { EXPORT_EXTENSIONS, EXPORT_FORMATS, type ExportFormat, FILE_FORMATS, type FileFormat } from './formats.js';
+export type { Archive, Version } from './history/archive.js';
 export {
   type AuditLine,
   type ConsoleFiles,
@@ -53,7 +54,8 @@ export {
   type ChangedRevision,
   readHistory,
 } from './history/changes.js';
-export { CompactedError, type History, replay } from './history/replay.js';
+export { JoinError, JoinedHistory } from './history/joined-history.js';
+export { CompactedError, currentRevision, type History, type RevisionSpan, replay } from './history/replay.js';
 export { type Revisions, revisionAt, timeOf, type WrittenTime } from './history/revisions.js';
 export { MAX_FILE_BYTES, MAX_KEYS, MAX_TEXT_BYTES, MAX_YAML_BYTES } from './limits.js';
 export { MESSAGES, type MessageId, messageText, TransferError } from './messages.js';

@@ -1,4 +1,5 @@
 import type { Key } from './bytes.js';
+import type { WrittenTime } from './history/revisions.js';
 
 export interface StoredKey {
   readonly key: Key;
@@ -83,6 +84,8 @@ export interface KeyChange {
   readonly size: number;
   /** The first bytes of the value, one character for each. */
   readonly start: string;
+  /** When it was made, if its source knows that. */
+  readonly time?: WrittenTime;
 }
 
 /** A response of a watch, or a part of one. */

@@ -1,1 +1,2 @@
+export { type Disturbance, DisturbedStore } from './disturbed-store.js';
 export { MemoryStore } from './memory-store.js';
