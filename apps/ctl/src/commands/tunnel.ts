@@ -4,6 +4,7 @@
 
 import type { ClusterFolder } from '../cluster-folder/cluster-folder.js';
 import type { Invocation } from '../command-line/command.js';
+import type { Flags } from '../command-line/flag.js';
 import { logIn } from '../deploy/remote/login.js';
 import { openRoute, reaches } from '../deploy/remote/relay.js';
 import { logInToAll } from '../deploy/run/site.js';
@@ -11,11 +12,16 @@ import { TUNNEL_TIMEOUT_MS } from '../deploy/run/tunnelled-cluster.js';
 import { hostOf } from '../formats/member-address.js';
 import { badArguments } from '../process/exit.js';
 
-/** With `--ssh`, or if the folder records that choice, connections to its members go through SSH until the disposal. */
+/** With `--ssh`, or if the folder records that choice. */
+export function usesTunnel(flags: Flags, folder: ClusterFolder): boolean {
+  return flags.isSet('ssh') ? flags.isOn('ssh') : folder.state.ssh !== undefined;
+}
+
+/** If {@link usesTunnel}, connections to the members go through SSH until the disposal. */
 export async function openTunnel(invocation: Invocation, folder: ClusterFolder): Promise<AsyncDisposable | undefined> {
   const { flags, host } = invocation;
   const { ssh, members } = folder.state;
-  if (!(flags.isSet('ssh') ? flags.isOn('ssh') : ssh !== undefined)) {
+  if (!usesTunnel(flags, folder)) {
     if (flags.isSet('ssh-user')) throw badArguments('--ssh-user belongs to --ssh');
     return undefined;
   }

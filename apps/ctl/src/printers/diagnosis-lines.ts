@@ -1,9 +1,11 @@
 import { type Diagnosis, type Finding, isStandingAdvice, UNFINISHED_REPLACEMENT } from '@kontiki/diagnosis';
+import { formatTime } from '../backup/format-time.js';
+import type { BackupReach, Moment } from '../doctor/backup-reach.js';
 import { forCell } from '../formats/text.js';
 import { memberReportLines } from './member-report-lines.js';
 
 /** The report of `doctor` for people. */
-export function diagnosisLines(diagnosis: Diagnosis): readonly string[] {
+export function diagnosisLines(diagnosis: Diagnosis, backup?: BackupReach): readonly string[] {
   const { members, findings, unchecked, settingDifferences } = diagnosis;
   const rows = [
     ['MEMBER', 'ID', 'STATE', 'ENDPOINT', 'VERSION'],
@@ -19,7 +21,10 @@ export function diagnosisLines(diagnosis: Diagnosis): readonly string[] {
       .trimEnd(),
   );
   const head = members.length === 0 ? [] : [...table, ''];
-  if (findings.some(({ rule }) => rule === 'quorum-lost')) return [...head, ...lostQuorumLines(diagnosis)].map(forCell);
+  if (findings.some(({ rule }) => rule === 'quorum-lost'))
+    return [...head, ...(backup === undefined ? [] : [...backupLines(backup), '']), ...lostQuorumLines(diagnosis)].map(
+      forCell,
+    );
   const advice = findings.filter(isStandingAdvice).flatMap(adviceLines);
   return [
     ...head,
@@ -27,10 +32,24 @@ export function diagnosisLines(diagnosis: Diagnosis): readonly string[] {
     ...memberReportLines(diagnosis),
     ...(advice.length === 0 ? [] : ['Advice for production:', ...advice, '']),
     ...(unchecked.length === 0 ? [] : ['Not checked:', ...unchecked.map((text) => `  - ${text}`), '']),
-    'Backups are not checked: `kontikictl backup verify --from LOCATION` shows up to when one can restore.',
+    ...backupLines(backup),
     ...(settingDifferences.length === 0 ? [] : ['Some settings differ between members: see the list above.']),
     closingLine(diagnosis),
   ].map(forCell);
+}
+
+function backupLines(reach: BackupReach | undefined): readonly string[] {
+  if (reach === undefined)
+    return ['Backups are not checked: `kontikictl backup verify --from LOCATION` shows up to when one can restore.'];
+  if ('problem' in reach)
+    return [
+      `The backup is not checked: ${reach.problem.replaceAll('\n', '. ')}. \`kontikictl backup list\` may ask for passwords, and waits longer.`,
+    ];
+  const text = ({ revision, timeMs }: Moment): string => `revision ${revision} (${formatTime(timeMs)})`;
+  return [
+    `The backup ${reach.location} reaches from ${text(reach.first)} to ${text(reach.last)}.`,
+    ...(reach.damage.length === 0 ? [] : [`It is damaged: ${reach.damage[0]}. Run \`kontikictl backup verify\`.`]),
+  ];
 }
 
 /** Leaves out the symptoms of a lost quorum, and whatever can wait, so that its remedy stays on the screen. */

@@ -9,7 +9,8 @@ import {
   replay,
   type Selected,
 } from '@kontiki/transfer';
-import { changeOf, historyOf } from './replay.js';
+import { failedWith } from './error-kinds.js';
+import { changeOf } from './replay.js';
 import type { Session } from './session.js';
 
 /** A revision with more changes is watched again, so that they need not be held. */
@@ -23,6 +24,7 @@ const MAX_HELD_KEYS = 1000;
  */
 export async function* readChanges(
   session: Session,
+  source: History,
   target: Selected,
   { hasOnlyDeletes, ...limits }: { readonly timeoutMs: number; readonly hasOnlyDeletes: boolean },
 ): AsyncGenerator<KeyChange, { readonly oldest: number; readonly endsWithKept: boolean } | undefined, undefined> {
@@ -31,7 +33,6 @@ export async function* readChanges(
     const request = { key: fromLatin1(range.from || '\0'), rangeEnd: fromLatin1(range.end), ...options };
     return session.call(rpc.KVDefinition.methods.range, request, limits);
   };
-  const source = historyOf(session, limits);
   const { header } = await read({ countOnly: true });
   const history = readHistory(source, range, { newest: header!.revision, maxKeys: MAX_HELD_KEYS, hasOnlyDeletes });
   let earliest = Number.POSITIVE_INFINITY;
@@ -42,8 +43,11 @@ export async function* readChanges(
     for await (const change of all) if (!hasOnlyDeletes || change.kind === 'deleted') yield change;
     earliest = revision;
   }
-  const [kept] = 'key' in target && next.value > 1 && !hasOnlyDeletes ? (await read({ revision: next.value })).kvs : [];
-  const endsWithKept = kept !== undefined && kept.modRevision < earliest;
+  // The history may begin in a backup. Its snapshot is not fetched for one line, so the key is taken as it is now.
+  const readKept = (revision: number): Promise<rpc.RangeResponse> =>
+    read({ revision }).catch((error: unknown) => (failedWith(error, 'Compacted') ? read({}) : Promise.reject(error)));
+  const [kept] = 'key' in target && next.value > 1 && !hasOnlyDeletes ? (await readKept(next.value)).kvs : [];
+  const endsWithKept = kept !== undefined && kept.modRevision < earliest && kept.modRevision <= next.value;
   if (endsWithKept) yield changeOf(kept);
   return { oldest: next.value, endsWithKept };
 }

@@ -37,18 +37,23 @@ export async function* pairsOf(pages: AsyncIterable<Page>): AsyncGenerator<kv.Ke
 }
 
 /** Two ordered lists side by side: a key that is in one of them only has nothing beside it. */
-export async function* merge(
-  left: AsyncIterator<kv.KeyValue>,
-  right: AsyncIterator<kv.KeyValue>,
-): AsyncGenerator<readonly [kv.KeyValue | undefined, kv.KeyValue | undefined], void, undefined> {
-  const next = async (pairs: AsyncIterator<kv.KeyValue>): Promise<kv.KeyValue | undefined> => {
+export async function* merge<Pair extends { readonly key: Uint8Array } | { readonly key: string }>(
+  left: AsyncIterator<Pair>,
+  right: AsyncIterator<Pair>,
+): AsyncGenerator<readonly [Pair | undefined, Pair | undefined], void, undefined> {
+  const next = async (pairs: AsyncIterator<Pair>): Promise<Pair | undefined> => {
     const { done, value } = await pairs.next();
     return done ? undefined : value;
   };
   let [a, b] = [await next(left), await next(right)];
   while (a !== undefined || b !== undefined) {
-    const order = a === undefined ? 1 : b === undefined ? -1 : Buffer.compare(a.key, b.key);
+    const order = a === undefined ? 1 : b === undefined ? -1 : compareKeys(a.key, b.key);
     yield [order <= 0 ? a : undefined, order >= 0 ? b : undefined];
     [a, b] = [order <= 0 ? await next(left) : a, order >= 0 ? await next(right) : b];
   }
+}
+
+/** Both are bytes, or both have a character for each byte. */
+function compareKeys(a: Uint8Array | string, b: Uint8Array | string): number {
+  return typeof a === 'string' ? Number(a > b) - Number(a < b) : Buffer.compare(a, b as Uint8Array);
 }

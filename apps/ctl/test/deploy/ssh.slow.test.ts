@@ -69,6 +69,21 @@ describe.skipIf(!canUnshare)('a remote shell', () => {
     expect(bench.read('arguments')).not.toMatch(/HostKey|KnownHosts|secret/i);
   });
 
+  it.each([false, true])('holds the lock of the machine unless it only reads: %s', async (onlyReads) => {
+    const options = { user: '', controlPath: undefined, askPassword: async () => 'secret', onlyReads };
+    await using shell = await RemoteShell.open('m1', options);
+    const state = await shell.run('flock -n /run/kontiki-deploy.lock echo free || echo held');
+    expect(String(state)).toBe(onlyReads ? 'free\n' : 'held\n');
+  });
+
+  it('gives up a login that waits when its signal is aborted', async () => {
+    const options = { user: '', controlPath: undefined, askPassword: async () => '', isBatch: true };
+    const stop = new AbortController();
+    const opening = RemoteShell.open('confirm', { ...options, signal: stop.signal, report: () => stop.abort() });
+    await expect(opening).rejects.toThrow();
+    expect(bench.read('arguments')).toContain('BatchMode=yes');
+  });
+
   it('takes no debugging output of ssh for the prompt of sudo', async () => {
     const passwords = ['secret', 'unused'];
     await using _ = await open(passwords, 'verbose');

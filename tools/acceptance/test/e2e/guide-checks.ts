@@ -39,6 +39,17 @@ kontikictl cluster deploy | grep "Nothing to do"`,
     'If an address is new': RESTORE_AGAIN,
     '### Why revisions jump': 'test -z "$(grep -rl AGE-SECRET-KEY ../machines)"',
   },
+  'undo-a-change.md': {
+    'The commands reach the backup': `kontikictl diff 4 5 | grep -Fx -- '- app/size'
+kontikictl kv restore --prefix app/ --rev 3 --delete-newer | grep 'delete .*app/size'
+{ ETCDCTL_COMMAND_TIMEOUT=60s kontikictl doctor || true; } | grep -E '^The backup 10.0.0.9:\\S+ reaches from revision 1 .* to revision [67] '
+mv cluster/backup.key .
+{ kontikictl kv undo 5 2>&1 || true; } | grep 'name it with --identity-file'
+kontikictl history app/size 2>&1 | grep 'They are not listed, because .*--identity-file'
+kontikictl kv undo 5 --identity-file backup.key
+kontikictl backup list | grep 'revisions 1 to'
+mv backup.key cluster`,
+  },
   'expired-certificates.md': {
     // A copy from before the renewal.
     '## Certificates made by cluster init': 'cp -a cluster saved',

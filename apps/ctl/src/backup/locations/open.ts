@@ -47,9 +47,15 @@ function forOwnerOf(directory: string, logger: Logger): FileSystem {
 
 /**
  * @param logger  is told once what an object store cannot do
+ * @param signal  ends the requests to an object store
  * @throws Exit, BackupError
  */
-export async function openStorage(flags: Flags, location: string, logger: Logger = stderrLog()): Promise<Storage> {
+export async function openStorage(
+  flags: Flags,
+  location: string,
+  logger: Logger = stderrLog(),
+  signal?: AbortSignal,
+): Promise<Storage> {
   if (location === '') throw badArguments('the place of the backup is empty: name a directory, or s3://bucket/prefix');
   const place = bucketOf(flags, location);
   if (place === undefined) {
@@ -67,6 +73,7 @@ export async function openStorage(flags: Flags, location: string, logger: Logger
     endpoint,
     addressingStyle: flags.text('s3-addressing-style'),
     usesMetadataService: flags.isOn('s3-metadata-service'),
+    signal,
   });
   return new S3Storage(client, { bucket, prefix, logger });
 }

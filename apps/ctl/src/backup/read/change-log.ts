@@ -1,7 +1,8 @@
 import { SnapshotReader } from '@kontiki/datadir/offline';
 import type { kv } from '@kontiki/proto';
-import type { Entry } from '../format/changes-file.js';
+import type { ChangesEntry, Entry } from '../format/changes-file.js';
 import { firstPollOf, type IndexRecord, lastPollOf } from '../format/index-record.js';
+import type { Poll } from '../format/poll.js';
 import { type Break, findBreaks } from '../histories.js';
 import { changesUsers } from '../restorable.js';
 import type { BackupReader } from './backup-reader.js';
@@ -60,8 +61,7 @@ export function readLog(
       if (chain > done.chain) done = { chain, revision: 0, poll: -1 };
       for await (const entry of entriesOf(reader, record)) {
         if (entry.kind !== 'changes' || entry.revision <= done.revision) continue;
-        const isLate = entry.timeMs === 0 || entry.isBehind;
-        const times = { earliestMs: isLate ? from.timeMs : entry.timeMs, latestMs: entry.timeMs || to.timeMs };
+        const times = timesOf(entry, from, to);
         const changes = entry.events.map((event) => ({ chain, revision: event.kv!.modRevision, ...times, event }));
         await show(changes.filter(isWanted));
         done.revision = entry.revision;
@@ -81,6 +81,15 @@ export function readLog(
     );
     return { breaks, damage: [...damage.values()] };
   });
+}
+
+/** When changes were made that a file from one poll to another has. */
+export function timesOf(
+  { timeMs, isBehind }: ChangesEntry,
+  from: Pick<Poll, 'timeMs'>,
+  to: Pick<Poll, 'timeMs'>,
+): Pick<LoggedChange, 'earliestMs' | 'latestMs'> {
+  return { earliestMs: timeMs === 0 || isBehind ? from.timeMs : timeMs, latestMs: timeMs || to.timeMs };
 }
 
 function startOf(record: IndexRecord): { readonly revision: number; readonly timeMs: number } {

@@ -15,6 +15,8 @@ export interface S3Settings {
   readonly addressingStyle?: string;
   /** Whether the metadata service of the machine or its container may be asked for credentials and the region. */
   readonly usesMetadataService: boolean;
+  /** Ends all requests. */
+  readonly signal?: AbortSignal | undefined;
 }
 
 export type S3Sender = Pick<S3Client, 'send'>;
@@ -67,7 +69,7 @@ export async function createS3Client(settings: S3Settings): Promise<S3Sender> {
     // A client keeps credentials without a date of expiry for ever.
     const files = await readFiles(settings);
     if (JSON.stringify(files) !== current.of) current = await create(files);
-    return current.client.send(command);
+    return current.client.send(command, settings.signal && { abortSignal: settings.signal });
   };
   return { send } as S3Sender;
 }

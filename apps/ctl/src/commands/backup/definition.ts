@@ -5,8 +5,9 @@ import { GROUPS } from '../groups.js';
 import { bumpFlags } from '../offline/bump-flags.js';
 import { newMemberFlags } from '../offline/definition.js';
 import { SHOW_SECRETS } from '../show-secrets.js';
+import { SOURCE_FLAGS } from './source-flags.js';
 
-/** For every command that reads a backup. */
+/** For a command that changes a backup, or writes what it has. It never takes that of a folder by itself. */
 const FROM: readonly Flag[] = [
   { name: 'from', type: 'string', isRequired: true, usage: 'backup location: a directory, or s3://bucket/prefix' },
   ...s3Flags,
@@ -102,20 +103,20 @@ user needs the root role.`,
       load: async () => (await import('./run.js')).run,
     },
     {
-      use: 'list --from <place>',
+      use: 'list [options]',
       summary: 'Prints the revisions and times that can be restored',
-      flags: FROM,
+      flags: SOURCE_FLAGS,
       load: async () => (await import('./list.js')).list,
     },
     {
-      use: 'log --from <place> [options]',
+      use: 'log [options]',
       summary: 'Prints the recorded changes, to find the revision of a mistake',
       description: `Prints the revision, time, type and key of each recorded change. A change that was made while the backup was not
 running shows a time range. USERS marks a change to users, roles or authentication. Gaps in the backup, and points at
 which the cluster was restored or replaced, are reported on standard error.`,
       examples: LOG_EXAMPLES,
       flags: [
-        ...FROM,
+        ...SOURCE_FLAGS,
         IDENTITY_FILE,
         CHAIN,
         { name: 'prefix', type: 'stringArray', usage: 'only keys with this prefix; can be repeated' },
@@ -128,11 +129,11 @@ which the cluster was restored or replaced, are reported on standard error.`,
       load: async () => (await import('./log.js')).log,
     },
     {
-      use: 'verify --from <place>',
+      use: 'verify [options]',
       summary: 'Checks that all backup files are present and intact',
       description:
         'Checks that all backup files are present and intact. If not, prints the lost revisions and exits with code 1.',
-      flags: [...FROM, IDENTITY_FILE],
+      flags: [...SOURCE_FLAGS, IDENTITY_FILE],
       load: async () => (await import('./verify.js')).verify,
     },
     {

@@ -1,6 +1,7 @@
 import { OfflineError } from '@kontiki/datadir/offline';
 import { BackupError } from '../../backup/errors.js';
 import type { Run } from '../../command-line/command.js';
+import { UnreachableError } from '../../deploy/remote/ssh.js';
 import { Exit, ExitCode } from '../../process/exit.js';
 import { CallError } from '../../session/call-error.js';
 
@@ -11,7 +12,8 @@ export function withReasons(run: Run): Run {
       await run(invocation);
     } catch (error) {
       const isSystem = typeof (error as NodeJS.ErrnoException).syscall === 'string';
-      const isExpected = [BackupError, OfflineError, CallError].some((kind) => error instanceof kind) || isSystem;
+      const isExpected =
+        [BackupError, OfflineError, CallError, UnreachableError].some((kind) => error instanceof kind) || isSystem;
       throw isExpected ? new Exit(ExitCode.Error, (error as Error).message, { cause: error }) : error;
     }
   };

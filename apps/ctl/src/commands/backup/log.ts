@@ -1,13 +1,14 @@
 import { kv } from '@kontiki/proto';
 import { formatTime } from '../../backup/format-time.js';
 import { describeBreak } from '../../backup/histories.js';
-import { chainOf, openBackup, pointOf } from '../../backup/locations/open.js';
+import { chainOf, pointOf } from '../../backup/locations/open.js';
 import { BackupReader } from '../../backup/read/backup-reader.js';
 import { type LoggedChange, readLog } from '../../backup/read/change-log.js';
 import type { Run } from '../../command-line/command.js';
 import { forCell, toText } from '../../formats/text.js';
 import { badArguments, Exit, ExitCode } from '../../process/exit.js';
 import { offlinePrinter } from '../offline/run-offline.js';
+import { openRequiredBackup } from './chosen-backup.js';
 import { withReasons } from './exit-with.js';
 import { selectorsOf } from './flag-values.js';
 
@@ -21,7 +22,8 @@ export const log: Run = withReasons(async (invocation) => {
   const filter = { selectors: selectorsOf(flags), since, until, chain: chainOf(flags) };
   const hasValues = flags.isOn('values');
   let chain = 1;
-  const { breaks, damage } = await readLog(new BackupReader(await openBackup(flags)), filter, async (changes) => {
+  await using backup = await openRequiredBackup(invocation, { needsKey: true });
+  const { breaks, damage } = await readLog(new BackupReader(backup), filter, async (changes) => {
     let text = '';
     for (const change of changes) {
       if (format === 'simple' && change.chain !== chain) text += `chain ${change.chain}:\n`;

@@ -1,19 +1,20 @@
 import { describeBreak, findBreaks } from '../../backup/histories.js';
-import { openBackup } from '../../backup/locations/open.js';
 import { describeRanges, hasSeveralChains } from '../../backup/restorable.js';
 import { verifyBackup } from '../../backup/verify.js';
 import type { Run } from '../../command-line/command.js';
 import { ageText } from '../../printers/age-text.js';
 import { Exit, ExitCode } from '../../process/exit.js';
 import { openProgress } from '../../process/progress.js';
+import { openRequiredBackup } from './chosen-backup.js';
 import { withReasons } from './exit-with.js';
 
 /** The limit of the alert `KontikiBackupOld`. A running backup adds a point every minute, even if nothing changes. */
 const MAX_AGE_MS = 30 * 60_000;
 
-export const verify: Run = withReasons(async ({ flags, host }) => {
-  const location = flags.text('from');
-  const backup = await openBackup(flags);
+export const verify: Run = withReasons(async (invocation) => {
+  const { flags, host } = invocation;
+  await using backup = await openRequiredBackup(invocation);
+  const location = flags.text('from') || backup.storage.location;
   const bar = await openProgress(host, 'verify');
   const { catalog, lost, ranges } = await verifyBackup({ ...backup, onProgress: bar.update }).finally(() =>
     bar.close(),

@@ -20,9 +20,9 @@ import { isBucket } from '../../deploy/folder/deploy-settings.js';
 import { readWanted } from '../../deploy/folder/wanted.js';
 import { parseOldDataName } from '../../deploy/plan/way-back.js';
 import { remoteBackup } from '../../deploy/remote/remote-backup.js';
-import { RemoteShell } from '../../deploy/remote/remote-shell.js';
 import { fetchWayBack } from '../../deploy/run/old-data.js';
 import type { RestoreSource, SourceOptions } from '../../deploy/run/restored-data.js';
+import { openBackupShell, openFolderBucket } from '../backup/folder-backup.js';
 
 const SNAPSHOT_NOTE =
   'Users and roles are restored as of the snapshot, so deleted users, old passwords and revoked permissions work again. ' +
@@ -68,17 +68,7 @@ async function openPointOfFolder(
   const { backup } = wanted;
   const isRemote = backup !== undefined && !isBucket(backup.to);
   const isOwn = backup?.to === options.wanted.backup?.to && (!isRemote || theirs?.machine === ours?.machine);
-  const shell = !isRemote
-    ? undefined
-    : await RemoteShell.open(theirs!.machine, {
-        ...{ onlyReads: true, controlPath: undefined },
-        user: flags.isSet('ssh-user') ? flags.text('ssh-user') : (folder.state.ssh?.user ?? ''),
-        askPassword: (prompt) => host.stdin.askSecret(prompt, 'stderr'),
-        report: (text) => host.stderr.write(text),
-      }).catch((cause: Error) => {
-        const remedy = `\`ssh ${theirs!.machine}\` must work, with --ssh-user or your SSH configuration`;
-        throw new Error(`the backup of ${folder.path} cannot be read: ${cause.message}\n${remedy}`, { cause });
-      });
+  const shell = isRemote ? await openBackupShell({ flags, host }, folder, backup) : undefined;
   try {
     const source = await openBackupPoint(
       flags,
@@ -199,10 +189,5 @@ async function storageOf(flags: Flags, { folder, wanted: { backup }, shell }: So
     if (shell === undefined) throw new Error(`the backup is on ${backup.machine}, which is unreachable: ${remedy}`);
     return remoteBackup(shell, backup.to);
   }
-  (await import('../../backup/storage/s3-client.js')).useServiceVariables(backup.command.variables);
-  for (const word of backup.flags) {
-    const [, name, value] = /^--(s3-endpoint|s3-addressing-style)=(.*)$/.exec(word) ?? [];
-    if (name !== undefined) flags.setDefault(name, value!);
-  }
-  return openStorage(flags, backup.to);
+  return openFolderBucket(flags, backup);
 }

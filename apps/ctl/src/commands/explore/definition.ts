@@ -1,5 +1,6 @@
 import type { Command } from '../../command-line/command.js';
 import type { Flag } from '../../command-line/flag.js';
+import { HISTORY_SOURCE_FLAGS } from '../backup/source-flags.js';
 import { SSH } from '../folder-commands.js';
 import { GROUPS } from '../groups.js';
 import { SHOW_SECRETS } from '../show-secrets.js';
@@ -28,8 +29,8 @@ key of its holder. Other locks need their exact key, which "get --prefix --keys-
 The exit code is 1 if a member does not answer. The clients of the others are printed nevertheless.
 `;
 const HISTORY_DESCRIPTION = `
-Prints a line for each change since the last compaction: its revision, time, type and key, the start of the value, and
-the author. To take a change back, give its revision to "kv undo".
+Prints a line for each change: its revision, time, type and key, the start of the value, and the author. Changes before
+the last compaction are read from the backup. To take a change back, give its revision to "kv undo".
 
 A time with ~ is an estimate, which needs a member whose web console is on. Authors and exact times need --audit-log on
 the members, and with authentication the role root, which the admin certificate of a cluster folder has.
@@ -38,7 +39,8 @@ On a terminal, standard error says why authors are missing.
 const DOCTOR_DESCRIPTION = `
 Asks the endpoints and all members that they list, and prints what is wrong, most urgent first, with the evidence and
 the remedy. It changes nothing, works with etcd and without a quorum, and says what it could not check. Name all
-members in --endpoints, so that it can find those that have formed a separate cluster.
+members in --endpoints, so that it can find those that have formed a separate cluster. With the env of a cluster
+folder, it also says how far the folder's backup reaches.
 
 The exit code is 1 if something needs action. --command-timeout limits the whole run, and defaults to 6s here.
 With --ssh it is 15s. That flag needs the certificate of a cluster folder, as after \`. cluster/admin/env\`.
@@ -111,6 +113,7 @@ export const exploreCommands: readonly Command[] = [
       { name: 'only-deletes', type: 'bool', usage: 'list only deletes' },
       { name: 'prefix', type: 'bool', usage: 'list the changes of all keys that begin with <key>' },
       SHOW_SECRETS,
+      ...HISTORY_SOURCE_FLAGS,
     ],
     endsWithOutput: true,
     load: async () => (await import('./history.js')).history,
@@ -120,7 +123,11 @@ export const exploreCommands: readonly Command[] = [
     summary: 'Prints the changes between two revisions (default: up to the latest)',
     group,
     isAddition: true,
-    flags: [{ name: 'prefix', type: 'string', takesKey: true, usage: 'only keys with this prefix' }, SHOW_SECRETS],
+    flags: [
+      { name: 'prefix', type: 'string', takesKey: true, usage: 'only keys with this prefix' },
+      SHOW_SECRETS,
+      ...HISTORY_SOURCE_FLAGS,
+    ],
     endsWithOutput: true,
     load: async () => (await import('./diff.js')).diff,
   },

@@ -1,9 +1,11 @@
 import { CompactedError, type KeyChange, TransferError } from '@kontiki/transfer';
 import type { Run } from '../../command-line/command.js';
+import { storeOf } from '../../keys/session-store.js';
 import { historyJson, historyLine } from '../../printers/history-lines.js';
 import { badArguments, Exit, ExitCode } from '../../process/exit.js';
 import { readChanges } from '../../session/key-history.js';
 import { openOrigins } from '../../session/origins.js';
+import { JoinedBackup } from '../backup/joined-backup.js';
 import { keyOrPrefix } from '../key-or-prefix.js';
 import { exitWith, withSession } from '../with-session.js';
 
@@ -27,8 +29,13 @@ export const history: Run = async (invocation) => {
   await withSession(invocation, async ({ session, limited }) => {
     const format = flags.text('write-out');
     if (format !== 'simple' && format !== 'json') throw badArguments(`history prints simple or json, not ${format}`);
-    const changes = readChanges(session, target, { ...limited, hasOnlyDeletes });
-    const read = (): ReturnType<typeof changes.next> => changes.next().catch(exitForRead);
+    const cluster = storeOf(session, { limited, maxRequestBytes: 0 });
+    await using backup = new JoinedBackup(invocation, cluster);
+    // Without --from, a backup that cannot be used only ends the list.
+    const source = flags.isSet('from') ? backup.history.storeFor([]) : backup.optionalHistory();
+    const changes = readChanges(session, source, target, { ...limited, hasOnlyDeletes });
+    const read = (): ReturnType<typeof changes.next> =>
+      changes.next().catch((error: unknown) => (backup.problemOf(error) ? backup.rethrow(error) : exitForRead(error)));
     let next = await read();
     const origins = openOrigins(session, limited.timeoutMs);
     let count = 0;
@@ -48,7 +55,8 @@ export const history: Run = async (invocation) => {
       }
       const known = await origins.read([...revisions]);
       const lineOf = (change: KeyChange): string => {
-        const origin = known.get(change.revision);
+        const { time, call } = known.get(change.revision) ?? {};
+        const origin = { time: time?.isExact ? time : (change.time ?? time), call };
         return format === 'json'
           ? historyJson(change, origin)
           : historyLine(change, origin, flags.isOn('show-secrets'));
@@ -64,6 +72,7 @@ export const history: Run = async (invocation) => {
     if (end === undefined) say(`There are more ${what}: --limit 0 lists all.`);
     else if (end.oldest === 1) say(`There are no ${count === 0 ? '' : 'earlier '}${what}.`);
     else say(`The history begins at revision ${end.oldest}: earlier changes are compacted.`);
+    if (end !== undefined && backup.problem !== undefined) say(`They are not listed, because ${backup.problem}.`);
     if (end?.endsWithKept && last!.revision < end.oldest)
       say(`To read or restore the value of revision ${last!.revision}, use --rev ${end.oldest}.`);
     const hint = `To take a change back: ${host.name} kv undo REVISION`;

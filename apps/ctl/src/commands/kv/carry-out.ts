@@ -17,22 +17,24 @@ import { Exit, ExitCode } from '../../process/exit.js';
 import { interruption } from '../../process/interruption.js';
 import { StatusLine } from '../../process/status-line.js';
 import { CallError } from '../../session/call-error.js';
+import type { JoinedBackup } from '../backup/joined-backup.js';
 
 export function leaseChoicesOf(flags: Flags): LeaseChoices {
   return { recreatesLeased: flags.isOn('recreate-leased'), dropsEndedLeases: flags.isOn('recreate-expired') };
 }
 
 /** Follows the message that a revision is compacted. */
-export function afterCompaction(program: string): string {
+export function afterCompaction(program: string, backup: JoinedBackup): string {
   return (
-    `\nDeleted keys come back from a snapshot with "${program} kv restore --prefix PREFIX --snapshot FILE --skip-existing". ` +
-    `For a backup, see --into-cluster in "${program} backup restore --help"`
+    `\n${backup.limitText}. ` +
+    `Deleted keys come back from a snapshot with "${program} kv restore --prefix PREFIX --snapshot FILE --skip-existing"`
   );
 }
 
 interface Action<Plan> {
   readonly name: 'restore' | 'undo';
   readonly onConflict: OnConflict;
+  readonly backup: JoinedBackup;
   plan(options: ActionOptions): Promise<Plan>;
   /** What follows the message of a refusal. */
   remedyFor(error: Error): string | Promise<string>;
@@ -57,7 +59,8 @@ export async function carryOut<Plan extends RestorePlan>(
     .plan({ onProgress })
     .finally(() => status.close())
     .catch(async (cause: unknown) => {
-      if (!(cause instanceof TransferError || cause instanceof CallError)) throw cause;
+      if (!(cause instanceof TransferError || cause instanceof CallError))
+        return action.backup.rethrow(cause, 'Nothing was written');
       throw new Exit(ExitCode.Error, `${cause.message}${await action.remedyFor(cause)}\nNothing was written`, {
         cause,
       });

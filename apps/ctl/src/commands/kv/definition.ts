@@ -1,9 +1,9 @@
 import { EXPORT_FORMATS, FILE_FORMATS } from '@kontiki/transfer/formats';
 import type { Command } from '../../command-line/command.js';
 import type { Flag } from '../../command-line/flag.js';
+import { HISTORY_SOURCE_FLAGS } from '../backup/source-flags.js';
 import { GROUPS } from '../groups.js';
 import { SHOW_SECRETS } from '../show-secrets.js';
-import { SNAPSHOT_FLAGS } from './snapshot-flags.js';
 
 const EXPORT_DESCRIPTION = `
 Prints the keys at one revision. The default format, kontiki, can represent any key and value. The json and yaml formats
@@ -26,7 +26,7 @@ reverts all later changes of these keys; "kv undo" takes back only one. Without 
 
 Keys that were created later are kept. A key that had no lease gets none. A key that had a lease is left out if that has
 ended, or if the key is now deleted or has another lease, because a restored lock would block or displace others.
-Repeating the command resumes an interrupted restore.
+A compacted revision is read from the backup. Repeating the command resumes an interrupted restore.
 `;
 
 const UNDO_DESCRIPTION = `
@@ -35,7 +35,7 @@ anybody has touched since are left as they are, and listed. Without --apply, the
 
 A key keeps a value that the revision has moved there unless its old name comes back. With --prefix, which a user who may
 not read all keys needs, a move from outside is not seen, and no key is deleted. Leases are treated as in "kv restore".
-Repeating the command resumes an interrupted undo.
+A compacted revision is read from the backup. Repeating the command resumes an interrupted undo.
 `;
 
 const APPLY: Flag = { name: 'apply', type: 'bool', usage: 'write the changes' };
@@ -137,7 +137,7 @@ export const kvCommand: Command = {
         SHOW_SECRETS,
         { name: 'skip-existing', type: 'bool', usage: 'only create keys, and never change one that exists' },
         { name: 'snapshot', type: 'string', usage: 'take the keys from this file of "snapshot save"' },
-        ...SNAPSHOT_FLAGS,
+        ...HISTORY_SOURCE_FLAGS,
       ],
       load: async () => (await import('./restore.js')).restore,
     },
@@ -151,6 +151,7 @@ export const kvCommand: Command = {
         { name: 'prefix', type: 'string', takesKey: true, usage: 'only keys with this prefix; deletes no key' },
         ...LEASE_FLAGS,
         SHOW_SECRETS,
+        ...HISTORY_SOURCE_FLAGS,
       ],
       load: async () => (await import('./undo.js')).undo,
     },

@@ -3,11 +3,11 @@ import type { Invocation, Run } from '../../command-line/command.js';
 import { badArguments } from '../../process/exit.js';
 import { failedWith } from '../../session/error-kinds.js';
 import { oldestRevision } from '../../session/key-history.js';
+import { JoinedBackup } from '../backup/joined-backup.js';
 import { keyOrPrefix } from '../key-or-prefix.js';
 import { withSession } from '../with-session.js';
 import { afterCompaction, carryOut, keyList, leaseChoicesOf } from './carry-out.js';
 import { connectedStore, onConflictOf } from './flag-values.js';
-import { SNAPSHOT_FLAGS } from './snapshot-flags.js';
 
 export const restore: Run = async (invocation) => {
   const { flags, host } = invocation;
@@ -17,8 +17,8 @@ export const restore: Run = async (invocation) => {
     throw badArguments(
       `kv restore needs --snapshot, or --rev: the revision before the change, which "${host.name} history" lists`,
     );
-  const unused = SNAPSHOT_FLAGS.find(({ name }) => flags.isSet(name) && !flags.isSet('snapshot'));
-  if (unused !== undefined) throw badArguments(`--${unused.name} needs --snapshot`);
+  const unused = ['from', 'ssh-user'].find((name) => flags.isSet(name) && flags.isSet('snapshot'));
+  if (unused !== undefined) throw badArguments(`--${unused} is for a backup, and does not go with --snapshot`);
   const [deletesLater, skipsExisting] = [flags.isOn('delete-newer'), flags.isOn('skip-existing')];
   if (deletesLater && skipsExisting)
     throw badArguments('--skip-existing never deletes a key: leave out either it or --delete-newer');
@@ -29,12 +29,15 @@ export const restore: Run = async (invocation) => {
 
   await withSession(invocation, async (connected) => {
     const store = connectedStore(connected, flags);
+    await using backup = new JoinedBackup(invocation, store);
     let seenAt: number | undefined;
     const { count, counts, later, leased, expired, tooLarge } = await carryOut(invocation, store, {
       name: 'restore',
       onConflict,
+      backup,
       async plan(options) {
-        if (snapshot === undefined || !skipsExisting) return planRestore(store, choices, options);
+        if (snapshot === undefined) return planRestore(backup.history.storeFor([target]), choices, options);
+        if (!skipsExisting) return planRestore(store, choices, options);
         seenAt = await compactedAfter(store, target, snapshot.revision);
         const since = seenAt === undefined ? { savedAt: snapshot.revision } : { seenAt };
         return planRestore(store, { ...choices, ...since }, options);
@@ -42,7 +45,7 @@ export const restore: Run = async (invocation) => {
       async remedyFor(error) {
         if (!failedWith(error, 'Compacted')) return '';
         const oldest = await oldestRevision(store, target, revision);
-        return `${oldest === undefined ? '' : `. The history begins at revision ${oldest}`}${afterCompaction(host.name)}`;
+        return `${oldest === undefined ? '' : `. The history begins at revision ${oldest}`}${afterCompaction(host.name, backup)}`;
       },
       notesOn: ({ later, counts: { changed, new: missing }, changedSince }) => [
         ...keyList(

@@ -4,6 +4,7 @@ import type { Run } from '../../command-line/command.js';
 import { toBytes } from '../../formats/text.js';
 import { badArguments } from '../../process/exit.js';
 import { failedWith } from '../../session/error-kinds.js';
+import { JoinedBackup } from '../backup/joined-backup.js';
 import { withSession } from '../with-session.js';
 import { afterCompaction, carryOut, keyList, leaseChoicesOf } from './carry-out.js';
 import { connectedStore } from './flag-values.js';
@@ -16,18 +17,22 @@ export const undo: Run = async (invocation) => {
   const folder = toLatin1(toBytes(flags.text('prefix')));
   await withSession(invocation, async (connected) => {
     const store = connectedStore(connected, flags);
+    await using backup = new JoinedBackup(invocation, store);
+    const { history } = backup;
     await carryOut(invocation, store, {
       name: 'undo',
+      backup,
       onConflict: 'skip',
       async plan(options) {
-        const writes = await readWrites(store, revision, { folder, isFolderOnly: true });
+        const writes = await readWrites(history.storeFor([]), revision, { folder, isFolderOnly: true });
         if (writes.length === 0)
           host.stdout.write(`Revision ${revision} has changed no key${folder === '' ? '' : ' with this prefix'}\n`);
-        return planUndo(store, { writes, ...leaseChoicesOf(flags) }, options);
+        const past = history.storeFor(writes.map(({ target }) => target));
+        return planUndo(past, { writes, ...leaseChoicesOf(flags) }, options);
       },
       remedyFor(error) {
         const code = error instanceof TransferError ? error.code : undefined;
-        if (code === 'transfer.undo.compacted') return afterCompaction(host.name);
+        if (code === 'transfer.undo.compacted') return afterCompaction(host.name, backup);
         if (code === 'transfer.undo.tooMany') return ', or name one with --prefix';
         return failedWith(error, 'PermissionDenied')
           ? '. With --prefix, name keys that your user may read and write'

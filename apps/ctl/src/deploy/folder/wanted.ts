@@ -82,35 +82,54 @@ export async function readWanted(folder: ClusterFolder, leaving: readonly string
     authorities: [...(await folder.authorities()).values()].map(([ca]) => ca!),
     deployments: await readDeployments(folder),
   };
-  const settings = existsSync(folder.at(DEPLOY_FILE))
-    ? await readWith(folder.at(DEPLOY_FILE), readDeploySettings, notes)
-    : undefined;
-  if (settings === undefined) return common;
+  const backup = await readBackup(folder, remaining, notes);
+  if (backup === undefined) return common;
   if (members.some(({ name }) => name === BACKUP))
     throw new Error(`a member is named backup: delete ${folder.at(DEPLOY_FILE)}`);
-  const storage =
-    settings.variables === '' ? {} : await readWith(resolve(folder.path, settings.variables), parseVariables, notes);
-  const command = backupCommand(
-    settings,
-    remaining.map(({ clientUrl }) => clientUrl),
-    storage,
-  );
-  const client = folder.holder(settings.client, 'client');
+  const client = folder.holder(backup.client, 'client');
   const [certificate] = existsSync(client.certFile) ? await readCertificates(client.certFile) : [];
   const source = folder.at(client.name);
   const files = certificate
     ? await readFiles(source, BACKUP_HOME, (file) => /^(?:ca\.crt|client\.(?:crt|key))$/.test(file))
     : new Map();
-  const host = settings.machine.replace(/^.*@|[[\]]/g, '');
   services.push({
     ...{ role: 'backup', name: BACKUP, directory: BACKUP_HOME, source },
-    machine: services.find(({ name, machine }) => name === host || machine === host)?.machine ?? settings.machine,
-    files: files.set(BACKUP_VARIABLES, Buffer.from(variablesText(command))),
-    metrics: settings.metrics,
+    machine: backupMachineOf(folder, backup),
+    files: files.set(BACKUP_VARIABLES, Buffer.from(variablesText(backup.command))),
+    metrics: backup.metrics,
     renewedHash: certificate && (await checkHolder(folder, client)),
-    dataDirectory: isBucket(settings.to) ? undefined : settings.to,
+    dataDirectory: isBucket(backup.to) ? undefined : backup.to,
   });
-  return { ...common, backup: { ...settings, command }, backupUser: certificate && commonNameOf(certificate) };
+  return { ...common, backup, backupUser: certificate && commonNameOf(certificate) };
+}
+
+/**
+ * The backup that the folder describes. It does not depend on the files of the members.
+ *
+ * @param members  those that its service connects to
+ * @throws Error
+ */
+export async function readBackup(
+  folder: ClusterFolder,
+  members: Wanted['members'] = folder.state.members,
+  notes: string[] = [],
+): Promise<FolderContents['backup']> {
+  if (!folder.has(DEPLOY_FILE)) return undefined;
+  const settings = await readWith(folder.at(DEPLOY_FILE), readDeploySettings, notes);
+  if (settings === undefined) return undefined;
+  const storage =
+    settings.variables === '' ? {} : await readWith(resolve(folder.path, settings.variables), parseVariables, notes);
+  const endpoints = members.map(({ clientUrl }) => clientUrl);
+  return { ...settings, command: backupCommand(settings, endpoints, storage) };
+}
+
+/** The destination for `ssh` of the backup's service. */
+export function backupMachineOf(folder: ClusterFolder, { machine }: BackupSettings): string {
+  const host = machine.replace(/^.*@|[[\]]/g, '');
+  const member = folder.state.members.find(
+    ({ name, clientUrl }) => folder.has(name) && (name === host || hostOf(clientUrl) === host),
+  );
+  return member === undefined ? machine : hostOf(member.clientUrl);
 }
 
 /** For a folder whose machines are not managed over SSH. */

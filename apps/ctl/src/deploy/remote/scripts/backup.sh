@@ -39,3 +39,11 @@ read_chunk() {
     runuser -u kontiki -- dd if="$1" iflag=skip_bytes,count_bytes bs=1M skip="$2" count="$3" status=none
   fi
 }
+
+# read_files DIRECTORY PREFIX: prints a line for each file that has the prefix, with its name and its bytes in base64.
+# shellcheck disable=SC2016
+read_files() {
+  runuser -u kontiki -- bash -c 'for file in "$1/$2"*; do
+    if bytes=$(base64 -w 0 < "$file"); then echo "${file##*/} $bytes"; fi
+  done' bash "$1" "$2" 2> /dev/null
+}
