@@ -73,6 +73,8 @@ export interface StoreLimits {
   /** False for a key that the user is known to have no permission for. */
   readonly mayRead?: (key: Key) => boolean;
   readonly mayWrite?: (key: Key) => boolean;
+  /** All ranges that a restricted user may read. They may overlap. */
+  readonly readable?: readonly KeyRange[];
 }
 
 /** What a revision has done with a key. */

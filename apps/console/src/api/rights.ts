@@ -47,6 +47,11 @@ export class Rights {
     return contains(this.#writable, rangeOf(key, end)) && this.canRead(key, end);
   }
 
+  /** In order, and apart from each other. */
+  get readable(): readonly KeyRange[] {
+    return this.#readable.map(({ from, end }) => ({ from, end: end === LAST ? '\0' : end }));
+  }
+
   /** The first part of a range that may be read. */
   firstReadable(from: Key, end: Key): KeyRange | undefined {
     const wanted = rangeOf(from, end);

@@ -46,7 +46,11 @@ export function transferStore(gateway: Gateway, rights: Rights, serializable = f
         freeBytes: Number(dbSizeQuota) > 0 ? Number(dbSizeQuota) - Number(dbSizeInUse ?? 0) : undefined,
         prefixQuotas: await readQuotas(gateway, timeout()).catch(() => []),
         isRestricted: !rights.isRoot,
-        ...(!rights.isRoot && { mayRead: (key) => rights.canRead(key), mayWrite: (key) => rights.canWrite(key) }),
+        ...(!rights.isRoot && {
+          mayRead: (key) => rights.canRead(key),
+          mayWrite: (key) => rights.canWrite(key),
+          readable: rights.readable,
+        }),
       };
     },
     async range(from, end, options) {

@@ -62,8 +62,9 @@ describe.skipIf(launchOptions === undefined)('undo and its plan in the console',
     await see('that does not come back: 1');
     await web.picture('move-undo');
     expect(await web.violations()).toEqual([]);
-    await web.confirm('Undo 597');
-    await see('Written: 597 of 597');
+    await web.confirm('Undo 298');
+    await see('Written: 298 of 298');
+    delete before['line/old/1007'];
     expect(await contentOf('line')).toEqual({ ...before, ...theirs, 'line/new/1200': '1200' });
   });
 
@@ -74,22 +75,17 @@ describe.skipIf(launchOptions === undefined)('undo and its plan in the console',
       const before = await move(root);
       await web.click('OK');
       await web.open(`#/keys?folder=${root}/${side}/&tab=history`);
-      const rows = web.page.locator('.revisions > li', { hasText: side === 'old' ? 'deleted' : 'created' });
+      const rows = web.page.locator('.revisions > li');
       await see('There are no earlier changes');
-      const revisions = await rows.locator('.bar > strong + span').allInnerTexts();
-      expect(revisions).toHaveLength(5);
-      for (const [at, revision] of revisions.entries()) {
-        await rows
-          .filter({ has: web.page.getByText(revision, { exact: true }) })
-          .getByRole('button', { name: 'Undo…' })
-          .click();
-        const button = `Undo ${at === 0 ? 88 : 128}`;
-        await web.button(button).waitFor();
-        if (at === 0) await web.picture(`history-undo-${side}`);
-        await web.confirm(button);
-        await web.click('OK');
-        expect(Object.values(await contentOf(root)).sort()).toEqual(names);
-      }
+      await web.picture(`history-move-${side}`);
+      expect(await web.violations()).toEqual([]);
+      await rows.filter({ hasText: '300 moved' }).getByRole('button', { name: 'Undo…' }).click();
+      await web.button('Undo 300').waitFor();
+      await web.picture(`history-undo-${side}`);
+      await web.confirm('Undo 300');
+      await web.click('OK');
+      await web.click('Show its 5 revisions');
+      await expect.poll(() => rows.filter({ hasText: side === 'old' ? 'deleted' : 'created' }).count()).toBe(5);
       expect(await contentOf(root)).toEqual(before);
     },
   );
@@ -117,6 +113,44 @@ describe.skipIf(launchOptions === undefined)('undo and its plan in the console',
     await web.put('plan/short', 'theirs');
     await web.confirm('Restore 3');
     await web.button("Restore them: the others' changes are lost").waitFor();
+    await web.page.locator('dialog .diff .removed', { hasText: 'theirs' }).waitFor();
     await web.picture('conflict');
+  });
+
+  it('undoes a move for a user whose role covers only the two folders, and says where copies remain', async () => {
+    await web.putAll(['in/a', 'in/b', 'in/c']);
+    const rename = (...pairs: [string, string][]) =>
+      web.call('kv/txn', {
+        success: pairs.flatMap(([from, to]) => [
+          { request_put: { key: btoa(to), value: btoa('v') } },
+          { request_delete_range: { key: btoa(from) } },
+        ]),
+      });
+    await rename(['in/c', 'hidden/c']);
+    await rename(['in/a', 'out/a'], ['in/b', 'out/b']);
+    for (const name of ['root', 'ann']) {
+      await web.call('auth/user/add', { name, password: 'tulip' });
+      await web.call('auth/role/add', { name });
+      await web.call('auth/user/grant', { user: name, role: name });
+    }
+    for (const folder of ['in', 'out']) {
+      const perm = { permType: 'READWRITE', key: btoa(`${folder}/`), range_end: btoa(`${folder}0`) };
+      await web.call('auth/role/grant', { name: 'ann', perm });
+    }
+    await web.call('auth/enable', {});
+    await web.logIn('root', 'tulip');
+    await web.open('#/keys?folder=in/&tab=history');
+    await web.page.getByRole('textbox', { name: 'User' }).fill('ann');
+    await web.page.getByRole('textbox', { name: 'Password' }).fill('tulip');
+    await web.click('Log in');
+    await web.button('Undo…').first().click();
+    await web.button('Undo 2').waitFor();
+    expect(await web.page.getByText('copies remain').count()).toBe(0);
+    await web.confirm('Undo 2');
+    await web.click('OK');
+    expect([await web.count('in/'), await web.count('out/')]).toEqual([2, 0]);
+    await web.button('Undo…').nth(1).click();
+    await see('copies remain under their new names, which this undo cannot delete: 1');
+    await web.picture('undo-copies');
   });
 });

@@ -56,6 +56,8 @@ export interface Plan {
   readonly steps: readonly Step[];
   /** Whether any other order will do, so that several transactions may be in flight. */
   readonly isUnordered?: boolean;
+  /** Whether moves that were planned as one transaction may take several, if the server refuses its size. */
+  readonly maySplit?: boolean;
   /** Of the keys in the steps. */
   readonly count: number;
   /** As many as the steps take if nothing interferes. */

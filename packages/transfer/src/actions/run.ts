@@ -279,6 +279,7 @@ class Run {
         deletedAt < revision &&
         !isFound &&
         mustBeUntouched(step) &&
+        !step.source?.isRemoved &&
         !this.#done.some(({ step }) => step.needs?.includes(key));
       if (isOvertaken && (await this.#store.write(transactionOf([{ key, value: undefined, expected: revision }])))) {
         this.#done.splice(this.#done.lastIndexOf(done), 1);
@@ -316,7 +317,8 @@ class Run {
   async #shrink(refused: readonly Step[], error: unknown): Promise<void> {
     const limit = exceededLimitOf(error);
     // The user has confirmed a move or a duplicate that is atomic.
-    if (limit === undefined || (this.#plan.transactions === 1 && refused[0]!.source !== undefined)) throw error;
+    const isAtomic = this.#plan.transactions === 1 && !this.#plan.maySplit && refused[0]!.source !== undefined;
+    if (limit === undefined || isAtomic) throw error;
     if (refused.length === 1) throw new TransferError('transfer.action.tooLarge', { key: nameOf(refused[0]!.key) });
     const half = {
       maxTxnOps: Math.ceil(transactionOf(refused).conditions.length / 2),

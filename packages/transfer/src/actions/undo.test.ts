@@ -148,15 +148,62 @@ it('keeps a moved value whose old name is taken, before the plan or after it', a
   const store = new MemoryStore().put(pairs(3));
   const writes = await written(store, await planMove(store, MOVE));
   store.put([['a/1000', 'theirs']]);
-  const all = ['z/1000', 'z/1001', 'z/1002'];
-  expect((await planUndo(store, { writes: await readWrites(store, 3), ...CHOICES })).kept).toEqual(all);
+  expect((await planUndo(store, { writes: await readWrites(store, 3), ...CHOICES })).kept).toEqual(['z/1000']);
   const plan = await planUndo(store, { writes, ...CHOICES });
   expect(plan.kept).toEqual(['z/1000']);
   const report = await resumePlan(store, await runPlan(store.put([['a/1001', 'theirs']]), plan), 'without');
-  expect(report.changed.map(({ key, reason }) => `${key} ${reason}`)).toEqual(['a/1001 added', 'z/1001 needed']);
+  expect(report.changed.map(({ key, reason }) => `${key} ${reason}`)).toEqual(['z/1001 taken']);
   expect([...store.content.keys()].sort()).toEqual(['a/1000', 'a/1001', 'a/1002', 'z/1000', 'z/1001']);
-  await resumePlan(store, report, 'with');
-  expect([store.content.get('a/1001'), store.content.has('z/1001')]).toEqual(['v', false]);
+});
+
+it('keeps a created key until the deleted ones are back, whose edited value it may hold', async () => {
+  const store = new MemoryStore().put([['a', 'v']]);
+  const operations = [
+    { type: 'delete', key: 'a' },
+    { type: 'put', key: 'z', value: 'edited', lease: '' },
+  ] as const;
+  const writes = await readWrites(store, store.commit({ conditions: [], operations })!);
+  const plan = await planUndo(store, { writes, ...CHOICES });
+  const report = await resumePlan(store, await runPlan(store.put([['a', 'theirs']]), plan), 'without');
+  expect(report.changed.map(({ key, reason }) => `${key} ${reason}`)).toEqual(['a added', 'z needed']);
+  expect((await planUndo(store, { writes, ...CHOICES })).kept).toEqual(['z']);
+});
+
+it('does not bring back a moved key that was deleted since, and lists it', async () => {
+  const store = new MemoryStore().put(pairs(3));
+  await runPlan(store, await planMove(store, MOVE));
+  store.delete('z/1001');
+  expect((await undo(store, await readWrites(store, 3))).changedSince).toEqual(['a/1001']);
+  expect([...store.content.keys()]).toEqual(['a/1000', 'a/1002']);
+});
+
+it('says that copies remain of a value that was moved out of sight, or to a key that stays', async () => {
+  const store = new MemoryStore().put(pairs(1));
+  const puts = ['y', 'z'].map((key) => ({ type: 'put', key, value: 'v', lease: '' }) as const);
+  store.commit({ conditions: [], operations: [{ type: 'delete', key: 'a/1000' }, ...puts] });
+  const copied = async (folder: string): Promise<readonly string[]> =>
+    (await planUndo(store, { writes: await readWrites(store, 3, { folder, isFolderOnly: true }), ...CHOICES })).copied;
+  expect([await copied(''), await copied('a/')]).toEqual([[], ['a/1000']]);
+  store.put([['z', 'v']]);
+  expect(await copied('')).toEqual(['a/1000']);
+});
+
+it('deletes no key if only a folder is asked for, and says that copies remain', async () => {
+  const store = new MemoryStore().put([['f/old', 'v']]);
+  await runPlan(
+    store,
+    await planMove(store, { kind: 'move', sources: [{ key: 'f/old' }], from: 'f/old', to: 'f/new' }),
+  );
+  const plan = await undo(store, await readWrites(store, 3, { folder: 'f/', isFolderOnly: true }));
+  expect([plan.kept, plan.copied, store.content.size]).toEqual([['f/new'], ['f/old'], 2]);
+});
+
+it('moves keys back in smaller transactions if the server refuses one', async () => {
+  const store = new MemoryStore().put(pairs(10));
+  const before = store.content;
+  const writes = await written(store, await planMove(store, MOVE));
+  await undo(Object.assign(store, { maxTxnOps: 4 }), writes);
+  expect(store.content).toEqual(before);
 });
 
 it('finishes an undo of a move that was interrupted', async () => {

@@ -4,8 +4,9 @@ import { ALL_KEYS, CompactedError, currentRevision, findDeleted, replay } from '
 import { TransferError } from '../messages.js';
 import { isServerError } from '../refusals.js';
 import type { KeyRange, Store, StoredKey } from '../store.js';
-import { type Change, isStep } from './compare.js';
+import { countsOf } from './compare.js';
 import { findPresent, groupsOf, readEarlier } from './listing.js';
+import { type MovesBack, moveBack, newNamesOf, pairMoved, type Written } from './moved-values.js';
 import { type ActionOptions, readLimits } from './plan.js';
 import { compareStates, type LeaseChoices, planChanges, type RestoreOptions, type RestorePlan } from './restore.js';
 import type { DoneStep } from './review.js';
@@ -21,16 +22,15 @@ export interface Write {
   readonly movedFrom?: Key;
   /** The revision may have other writes, which are not undone. */
   readonly isPartial?: boolean;
+  /** That is so also for keys that the user may write. No key is deleted then. */
+  readonly isFolderOnly?: boolean;
 }
 
 export interface Undo extends LeaseChoices {
   readonly writes: readonly Write[];
 }
 
-export interface UndoPlan extends RestorePlan {
-  /** The keys that are not deleted or overwritten, because they may hold the value of a deleted key that does not come back. */
-  readonly kept: readonly Key[];
-}
+export interface UndoPlan extends RestorePlan, Pick<MovesBack, 'kept' | 'copied'> {}
 
 /** The writes of an action. A step that another client has made needless is none of them. */
 export function writesOf(doneSteps: readonly DoneStep[]): readonly Write[] {
@@ -48,36 +48,61 @@ export function writesOf(doneSteps: readonly DoneStep[]): readonly Write[] {
 }
 
 export interface WritesOptions extends Pick<ActionOptions, 'signal'> {
-  /** Only the writes in this folder are read if the user may not read all keys, or if the revision has too many. */
+  /**
+   * Only the writes in this folder are read if the revision has too many, or if the user may not read all keys and the
+   * store does not tell which.
+   */
   readonly folder?: Key;
   /** Whether that is so in any case. */
   readonly isFolderOnly?: boolean;
 }
 
-/** The writes of one revision. @throws TransferError, or the errors of the store */
+/**
+ * The writes of one revision. For a user who may not read all keys: those in the folder, and all others that the user is
+ * known to be able to undo.
+ *
+ * @throws TransferError, or the errors of the store
+ */
 export async function readWrites(
   store: Store,
   revision: number,
   { folder = '', isFolderOnly = false, ...options }: WritesOptions = {},
 ): Promise<readonly Write[]> {
-  const read = async (range: KeyRange, isPartial: boolean): Promise<readonly Write[]> => {
+  const read = async (range: KeyRange, view: Pick<Write, 'isPartial' | 'isFolderOnly'>): Promise<readonly Write[]> => {
     const { revision: current } = await store.range(range.from, range.end, { limit: 1, keysOnly: true });
     if (revision > current) throw new TransferError('transfer.undo.future', { revision, current });
     const writes: Write[] = [];
     // From the revision before, because etcd may have dropped the deletes of the revision at which it has compacted.
     for await (const change of replay(store, range, { first: Math.max(revision - 1, 1), last: revision }, options)) {
       const { key, kind } = change;
-      if (change.revision === revision) checkHeld(writes.push({ target: { key }, revision, kind, isPartial }), 0);
+      if (change.revision === revision) checkHeld(writes.push({ target: { key }, revision, kind, ...view }), 0);
     }
     return writes;
   };
+  const readFolder = (): Promise<readonly Write[]> =>
+    read(rangeOf({ folder }), { isPartial: true, isFolderOnly: true });
+  const readPermitted = async (denial: unknown): Promise<readonly Write[]> => {
+    if (!isServerError(denial, 'PermissionDenied')) throw denial;
+    const { readable = [], mayWrite } = await store.limits();
+    if (readable.length === 0) throw denial;
+    const writes = new Map<Key, Write>();
+    for (const range of readable) {
+      for (const write of await read(range, { isPartial: true })) {
+        const key = rangeOf(write.target).from;
+        if ((folder !== '' && key.startsWith(folder)) || mayWrite?.(key) !== false) writes.set(key, write);
+      }
+      checkHeld(writes.size, 0);
+    }
+    return [...writes.values()];
+  };
   try {
-    if (folder === '') return await read(ALL_KEYS, false);
-    if (isFolderOnly) return await read(rangeOf({ folder }), true);
-    return await read(ALL_KEYS, false).catch((error: unknown) => {
-      if (!isServerError(error, 'PermissionDenied') && !isTooMany(error)) throw error;
-      return read(rangeOf({ folder }), true);
-    });
+    if (folder !== '' && isFolderOnly) return await readFolder();
+    return await read(ALL_KEYS, {})
+      .catch(readPermitted)
+      .catch((error: unknown) => {
+        if (folder === '' || !(isServerError(error, 'PermissionDenied') || isTooMany(error))) throw error;
+        return readFolder();
+      });
   } catch (error) {
     throw explained(error);
   }
@@ -85,7 +110,7 @@ export async function readWrites(
 
 /**
  * Plans to give keys the values and leases that they had before the writes. It leaves out each key that anybody has
- * touched since. After an interruption the same undo plans what is left.
+ * touched since, and a moved key if that is so for one of its names. After an interruption the same undo plans what is left.
  *
  * @throws TransferError, the errors of the store, or the reason of the signal
  */
@@ -106,33 +131,34 @@ export async function planUndo(store: Store, undo: Undo, options: RestoreOptions
     const touched = await findDeleted(store, deletedAt, options);
     const earlier: StoredKey[] = [];
     const [changedSince, reappeared]: [Key[], Key[]] = [[], []];
+    const newNames = newNamesOf(written);
+    const movedTo = new Map<Key, StoredKey>();
+    const replaceable = new Map(present);
     for (const [key, { kind, revision, before }] of written) {
       const kv = present.get(key);
       if (kind === 'deleted' ? !kv && !touched.has(key) : kv?.modRevision === revision) {
-        if (before !== undefined) earlier.push(before);
+        const moved = newNames.has(key) ? present.get(newNames.get(key)!) : undefined;
+        if (moved?.modRevision === revision) movedTo.set(key, moved);
+        if (newNames.has(key) && !movedTo.has(key)) changedSince.push(key);
+        else if (before !== undefined) earlier.push(before);
       } else if (!touched.has(key) && kv?.value === before?.value && (!kv?.lease || kv.lease === before?.lease)) {
         // It is as it was before, for example after an interrupted undo.
         if (kv !== undefined) earlier.push(kv);
       } else {
         changedSince.push(key);
         if (kv !== undefined && touched.has(key) && kv.value === before?.value) reappeared.push(key);
-        present.delete(key);
+        replaceable.delete(key);
       }
     }
-    const states = { ...undo, limits, earlier, present, deletesLater: true, movedTo: findMoved(written, present) };
+    const states = { ...undo, limits, earlier, present: replaceable, deletesLater: true, movedTo };
     const found = await compareStates(store, states, options);
-    const { changes, kept } = guardMoved(found.changes, written, present);
-    const plan = await planChanges(store, limits, { ...found, changes }, { ...undo, ...options });
-    return { ...plan, changedSince: changedSince.sort(), reappeared, kept, untouchedAt };
+    const { steps, ...shown } = moveBack(found.changes, { written, present, limits });
+    const plan = await planChanges(store, limits, { ...found, changes: steps }, { ...undo, ...options });
+    const counts = countsOf(shown.changes);
+    return { ...plan, ...shown, counts, changedSince: changedSince.sort(), reappeared, untouchedAt, maySplit: true };
   } catch (error) {
     throw explained(error);
   }
-}
-
-interface Written extends Pick<Write, 'kind' | 'revision'> {
-  readonly before?: StoredKey;
-  /** Of a created key: the deleted keys whose value it may hold. `undefined` if they are not known. */
-  readonly sources?: readonly Key[] | undefined;
 }
 
 /** Of several writes of a key, the last one counts. */
@@ -149,72 +175,30 @@ async function readWritten(
   const written = new Map<Key, Written>();
   let bytes = 0;
   for (const [revision, group] of byRevision) {
-    const keysOf = (wanted: Write['kind']): Key[] =>
-      group.flatMap(({ target, kind }) => (kind === wanted && 'key' in target ? target.key : []));
-    const [deleted, changed] = [keysOf('deleted'), new Set(keysOf('changed'))];
-    for (const { target, kind, movedFrom, isPartial } of group) {
-      const sources = isPartial ? undefined : movedFrom === undefined ? deleted : [movedFrom];
-      if ('key' in target) written.set(target.key, { kind, revision, ...(kind === 'created' && { sources }) });
-    }
+    const changed = new Set(
+      group.flatMap(({ target, kind }) => (kind === 'changed' && 'key' in target ? target.key : [])),
+    );
+    const isPartial = group.some((write) => write.isPartial);
+    for (const { target, kind, movedFrom, isFolderOnly } of group)
+      if ('key' in target) written.set(target.key, { kind, revision, movedFrom, isPartial, isFolderOnly });
     // A new key has no earlier value, so a compaction does not prevent its deletion.
     const existed = group.flatMap(({ target, kind }) => (kind === 'created' ? [] : target));
     const kvs = await readEarlier(store, existed, { ...reading, revision: revision - 1 });
     for (const before of kvs)
-      written.set(before.key, { kind: changed.has(before.key) ? 'changed' : 'deleted', revision, before });
+      written.set(before.key, { kind: changed.has(before.key) ? 'changed' : 'deleted', revision, before, isPartial });
+    const deleted = kvs.filter(({ key }) => !changed.has(key));
+    const put = group.flatMap(({ target, kind, movedFrom }) =>
+      kind === 'deleted' || movedFrom !== undefined ? [] : target,
+    );
+    if (deleted.length > 0 && put.length > 0) {
+      for (const [key, movedFrom] of pairMoved(deleted, await readEarlier(store, put, { ...reading, revision })))
+        written.set(key, { ...written.get(key)!, movedFrom });
+    }
     bytes += bytesOf(kvs);
     checkHeld(written.size, bytes);
     onProgress?.('comparing', written.size, 0);
   }
   return written;
-}
-
-/** For each deleted key with a lease: the untouched key that the same revision has created with its value and lease. */
-function findMoved(written: ReadonlyMap<Key, Written>, present: ReadonlyMap<Key, StoredKey>): Map<Key, StoredKey> {
-  const moved = new Map<Key, StoredKey>();
-  for (const [key, { revision, sources }] of written) {
-    const kv = present.get(key);
-    if (!kv?.lease || kv.modRevision !== revision) continue;
-    const source = sources?.find((each) => {
-      const { before } = written.get(each)!;
-      return !moved.has(each) && before?.lease === kv.lease && before.value === kv.value;
-    });
-    if (source !== undefined) moved.set(source, kv);
-  }
-  return moved;
-}
-
-/** Lets a key lose a moved value only after its sources are back, so that the value does not end up in neither place. */
-function guardMoved(
-  all: readonly Change[],
-  written: ReadonlyMap<Key, Written>,
-  present: ReadonlyMap<Key, StoredKey>,
-): { readonly changes: readonly Change[]; readonly kept: readonly Key[] } {
-  if (all.every(({ kind }) => kind === 'new' || kind === 'equal')) return { changes: all, kept: [] };
-  const deletedByValue = new Map<string, Key[]>();
-  for (const [key, { kind, before }] of written) {
-    if (kind !== 'deleted' || before === undefined) continue;
-    if (!deletedByValue.has(before.value)) deletedByValue.set(before.value, []);
-    deletedByValue.get(before.value)!.push(key);
-  }
-  const back = new Map(all.flatMap((change) => (change.value === undefined ? [] : [[change.key, change] as const])));
-  const changes: Change[] = [];
-  const kept: Key[] = [];
-  for (const change of all) {
-    const { revision, sources } = written.get(change.key)!;
-    if (change.kind === 'changed') {
-      // A move onto an existing key. Any one source keeps the value.
-      const equal =
-        deletedByValue.get(present.get(change.key)!.value)?.filter((key) => written.get(key)!.revision === revision) ??
-        [];
-      const source = equal.find((key) => back.has(key));
-      if (equal.length > 0 && source === undefined) kept.push(change.key);
-      else changes.push(source !== undefined && isStep(back.get(source)!) ? { ...change, needs: [source] } : change);
-    } else if (change.kind !== 'deleted') changes.push(change);
-    else if (sources?.every((key) => back.has(key) && written.get(key)!.revision === revision))
-      changes.push({ ...change, needs: sources.filter((key) => isStep(back.get(key)!)) });
-    else kept.push(change.key);
-  }
-  return { changes, kept };
 }
 
 function isTooMany(error: unknown): error is TransferError {

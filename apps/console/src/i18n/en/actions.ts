@@ -136,6 +136,8 @@ export const actions = {
   'restore.tooLarge':
     'Keys that are left out because they are too near the size limit of a request. Raise --max-request-bytes to restore them: {count}',
   'undo.before': 'Before the change',
+  'undo.copied':
+    'If the change has moved these keys, copies remain under their new names, which this undo cannot delete: {count}',
   'undo.count': 'Undo {count}',
   'undo.explained':
     'Keys get the values and leases that they had before the change, and the keys that it created are deleted.',
@@ -144,9 +146,10 @@ export const actions = {
     'Keys that had a lease and are now deleted or have another one. They are left out unless you choose otherwise: {count}',
   'undo.partial':
     'Only the changes in this folder are undone: you may not read all keys, or the revision has too many.',
+  'undo.permitted': 'Only changes of keys that your user may read and write are undone.',
   'undo.recreateLeased':
     'Restore them with their lease: a lock among them blocks others again, and its present holder loses it',
-  'undo.since': 'Keys that have changed again since, and that are left as they are: {count}',
+  'undo.since': 'Keys that have changed again since, also under a new name, and that are left as they are: {count}',
   'undo.some': 'Undo…',
   'undo.title': 'Undo this change?',
 } as const;

@@ -23,11 +23,14 @@ export function UndoDialog({ subject, readWrites, ...props }: UndoDialogProps): 
   const [dropsEndedLeases, setDropsEndedLeases] = useState(false);
   // The boxes stay while a plan is made, and if it is refused.
   const [{ leased, expired }, onCompared] = useState<Pick<UndoPlan, 'leased' | 'expired'>>({ leased: [], expired: [] });
-  const [isPartial, setPartial] = useState(false);
+  const [limitation, setLimitation] = useState<'undo.partial' | 'undo.permitted'>();
   const planning = usePlan(
     async (options) => {
       const writes = await readWrites(options.signal);
-      setPartial(writes.some((write) => write.isPartial));
+      const isPartial = writes.some((write) => write.isPartial);
+      setLimitation(
+        writes.some((write) => write.isFolderOnly) ? 'undo.partial' : isPartial ? 'undo.permitted' : undefined,
+      );
       return planUndo(transferStore, { writes, recreatesLeased, dropsEndedLeases }, { ...options, onCompared });
     },
     [recreatesLeased, dropsEndedLeases],
@@ -40,9 +43,10 @@ export function UndoDialog({ subject, readWrites, ...props }: UndoDialogProps): 
         <strong class="key-name">{subject}</strong>
       </p>
       <p>{t('undo.explained')}</p>
-      {isPartial && <p class="note">{t('undo.partial')}</p>}
+      {limitation !== undefined && <p class="note">{t(limitation)}</p>}
       <LeftOut keys={plan?.changedSince ?? []} reason="undo.since" />
       <LeftOut keys={plan?.kept ?? []} reason="undo.kept" />
+      <LeftOut keys={plan?.copied ?? []} reason="undo.copied" />
       <LeftOut keys={plan?.tooLarge ?? []} reason="restore.tooLarge" />
       <LeftOut keys={leased} reason="undo.leased">
         <Check label={t('undo.recreateLeased')} isOn={recreatesLeased} onChange={setRecreatesLeased} />

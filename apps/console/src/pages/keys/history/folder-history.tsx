@@ -1,4 +1,4 @@
-import { type ChangedRevision, type Key, rangeOf, readHistory, readWrites, showKey } from '@kontiki/transfer';
+import { type Key, rangeOf, readHistory, readWrites, showKey, TransferError, type Write } from '@kontiki/transfer';
 import type { JSX } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { t } from '../../../i18n/index.js';
@@ -9,10 +9,11 @@ import { Problem, useTask } from '../../../ui/task.js';
 import { keyLabel } from '../../../values/key-label.js';
 import { UndoDialog } from '../../actions/undo-dialog.js';
 import { selecting } from '../links/links.js';
+import { type Entry, joinMoves, type Move, moveOf } from './moves.js';
 import { AuthorsNote, Origin } from './origin.js';
 import { useAuthors } from './use-authors.js';
 
-const PAGE_REVISIONS = 50;
+const PAGE_ENTRIES = 50;
 /** The other keys of a revision are counted. Its undo lists them all. */
 const MAX_NAMED_KEYS = 5;
 const KINDS = ['deleted', 'changed', 'created'] as const;
@@ -28,28 +29,44 @@ export function FolderHistory({ prefix, hasOnlyDeletes, canWrite }: FolderHistor
   const { keys, router, transferStore } = useSession();
   const task = useTask();
   const closed = useMemo(() => new AbortController(), []);
-  const reader = useRef<AsyncGenerator<ChangedRevision, number>>(undefined);
+  const reader = useRef<AsyncGenerator<Entry, number>>(undefined);
   /** The last revision that is shown. */
   const last = useRef<number>(undefined);
-  const [revisions, setRevisions] = useState<readonly ChangedRevision[]>([]);
+  const [entries, setEntries] = useState<readonly Entry[]>([]);
   /** Where the history begins, once it is read to there. */
   const [oldest, setOldest] = useState<number>();
-  const [undone, setUndone] = useState<number>();
-  const authors = useAuthors(revisions.map(({ revision }) => revision));
+  const [undone, setUndone] = useState<Entry>();
+  const authors = useAuthors(entries.map(({ revisions }) => revisions[0]!.revision));
   const range = rangeOf({ folder: prefix });
 
+  const readMove = (revision: number): Promise<Move | undefined> =>
+    readWrites(transferStore, revision, { folder: prefix, signal: closed.signal }).then(moveOf, (error: unknown) => {
+      // A revision that is too large, or compacted by now, stays an entry of its own.
+      if (!(error instanceof TransferError)) throw error;
+      return undefined;
+    });
+  const writesOf = async ({ revisions }: Entry, signal: AbortSignal): Promise<readonly Write[]> => {
+    const writes: (readonly Write[])[] = [];
+    for (const { revision } of revisions)
+      writes.push(await readWrites(transferStore, revision, { folder: prefix, signal }));
+    return writes.flat();
+  };
+  const split = (entry: Entry): void =>
+    setEntries((shown) =>
+      shown.flatMap<Entry>((each) => (each === entry ? each.revisions.map((one) => ({ revisions: [one] })) : each)),
+    );
   const readMore = (): Promise<void> =>
     task.read(async () => {
       const newest = (last.current ?? (await keys.count(range.from, range.end)).revision + 1) - 1;
       const options = { newest, maxKeys: MAX_NAMED_KEYS, hasOnlyDeletes, signal: closed.signal };
-      const history = reader.current ?? readHistory(transferStore, range, options);
+      const history = reader.current ?? joinMoves(readHistory(transferStore, range, options), readMove);
       // An error ends a generator. The next attempt then continues after the last revision that is shown.
       reader.current = undefined;
-      for (let count = 0; count < PAGE_REVISIONS; count++) {
+      for (let count = 0; count < PAGE_ENTRIES; count++) {
         const next = await history.next();
         if (next.done) return setOldest(next.value);
-        last.current = next.value.revision;
-        setRevisions((shown) => [...shown, next.value]);
+        last.current = next.value.revisions.at(-1)!.revision;
+        setEntries((shown) => [...shown, next.value]);
       }
       reader.current = history;
     });
@@ -64,24 +81,35 @@ export function FolderHistory({ prefix, hasOnlyDeletes, canWrite }: FolderHistor
   return (
     <>
       <ol class="revisions">
-        {revisions.map(({ revision, counts, changes }) => {
-          const unnamed = counts.created + counts.changed + counts.deleted - changes.length;
-          const summary = KINDS.filter((kind) => counts[kind] > 0).map((kind) =>
-            t('history.count', { count: counts[kind], kind: t(`history.${kind}`) }),
-          );
+        {entries.map((entry) => {
+          const { revisions, move } = entry;
+          const { revision, counts, changes: all } = revisions.at(-1)!;
+          const changes = move === undefined ? all : all.filter(({ kind }) => kind === all[0]!.kind);
+          const unnamed = (move?.names.size ?? counts.created + counts.changed + counts.deleted) - changes.length;
+          const summary =
+            move === undefined
+              ? KINDS.filter((kind) => counts[kind] > 0).map((kind) =>
+                  t('history.count', { count: counts[kind], kind: t(`history.${kind}`) }),
+                )
+              : [t('history.count', { count: move.names.size, kind: t('history.moved') })];
           const before = { ...selecting({ folder: prefix }), rev: String(revision - 1) };
           return (
             <li key={revision}>
               <div class="bar">
                 <strong>{summary.join(', ')}</strong>
-                <span>{t('revision', { revision })}</span>
-                <Origin revision={revision} authors={authors} />
+                <span>{revisionsText(entry)}</span>
+                <Origin revision={revisions[0]!.revision} authors={authors} />
                 <span class="space" />
+                {move !== undefined && (
+                  <button type="button" class="quiet" onClick={() => split(entry)}>
+                    {t('history.split', { count: revisions.length })}
+                  </button>
+                )}
                 <button type="button" onClick={() => router.set(before)}>
                   {t('history.visitFolder')}
                 </button>
                 {canWrite && (
-                  <button type="button" onClick={() => setUndone(revision)}>
+                  <button type="button" onClick={() => setUndone(entry)}>
                     {t('undo.some')}
                   </button>
                 )}
@@ -93,6 +121,7 @@ export function FolderHistory({ prefix, hasOnlyDeletes, canWrite }: FolderHistor
                       {keyLabel(key)}
                     </a>{' '}
                     {summary.length > 1 && <span class="muted">{t(`history.${kind}`)}</span>}
+                    {move !== undefined && <span class="muted key-name">{otherNameText(key, move)}</span>}
                   </li>
                 ))}
                 {unnamed > 0 && <li class="muted">{t('lease.more', { count: unnamed })}</li>}
@@ -104,8 +133,8 @@ export function FolderHistory({ prefix, hasOnlyDeletes, canWrite }: FolderHistor
       <Problem error={task.error} />
       {oldest !== undefined ? (
         <p class="muted">
-          {revisions.length === 0 && `${t(hasOnlyDeletes ? 'history.noDeletes' : 'history.empty')} `}
-          {oldest > 1 ? t('history.begins', { revision: oldest }) : revisions.length > 0 && t('history.complete')}
+          {entries.length === 0 && `${t(hasOnlyDeletes ? 'history.noDeletes' : 'history.empty')} `}
+          {oldest > 1 ? t('history.begins', { revision: oldest }) : entries.length > 0 && t('history.complete')}
         </p>
       ) : task.isBusy ? (
         <Loading />
@@ -119,11 +148,24 @@ export function FolderHistory({ prefix, hasOnlyDeletes, canWrite }: FolderHistor
       <AuthorsNote authors={authors} />
       {undone !== undefined && (
         <UndoDialog
-          subject={t('revision', { revision: undone })}
-          readWrites={(signal) => readWrites(transferStore, undone, { folder: prefix, signal })}
+          subject={revisionsText(undone)}
+          readWrites={(signal) => writesOf(undone, signal)}
           onClose={() => setUndone(undefined)}
         />
       )}
     </>
   );
+}
+
+function revisionsText({ revisions }: Entry): string {
+  const [first, last] = [revisions.at(-1)!.revision, revisions[0]!.revision];
+  return first === last
+    ? t('revision', { revision: last })
+    : t('history.revisions', { first: String(first), last: String(last) });
+}
+
+function otherNameText(key: Key, { from, to, names }: Move): string {
+  return names.has(key)
+    ? t('history.movedTo', { key: keyLabel(names.get(key)!) })
+    : t('history.movedFrom', { key: keyLabel(from + key.slice(to.length)) });
 }
