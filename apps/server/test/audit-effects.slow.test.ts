@@ -7,7 +7,7 @@ import { verify } from '../src/audit/verify.js';
 import { InProcess } from './in-process.js';
 
 type Op = DeepPartial<rpc.RequestOp>;
-type Line = { readonly revision?: number; readonly keys?: readonly string[] };
+type Line = { readonly revision?: number; readonly keys?: readonly string[]; readonly deletes?: readonly number[] };
 
 const key = (text: string): Uint8Array => Buffer.from(text);
 const put = (name: string): Op => ({ request: { $case: 'requestPut', value: { key: key(name) } } });
@@ -64,6 +64,16 @@ it('lists every written key, in several lines if necessary', async () => {
   const written = lines.flatMap(({ keys }) => keys!).filter((each) => each.startsWith('write '));
   expect(written).toEqual(names.map((name) => `write ${name}`));
   expect(lines.at(-1)).toMatchObject({ revision: 2, part: lines.length, parts: lines.length });
+});
+
+it('tells the deletes of a transaction from its puts, in each of its lines', async () => {
+  const names = Array.from({ length: 60 }, (_, i) => String(i).padEnd(1000, 'k'));
+  const lines = await linesOf(async ({ kv }) => {
+    await kv.txn({ success: names.map(put) });
+    await kv.txn({ success: [remove('absent'), ...names.flatMap((name) => [put(`new/${name}`), remove(name)])] });
+  });
+  const deleted = lines.flatMap(({ keys, deletes = [] }) => deletes.map((at) => keys![at]));
+  expect(deleted).toEqual(names.map((name) => `write ${name}`));
 });
 
 it('records exactly the writes that were applied while the quota was reached', async () => {

@@ -5,7 +5,15 @@ import type { Clock, Timer } from '@kontiki/std';
 import { type AuditFileOptions, AuditFiles } from './audit-files.js';
 import { type AuditDiskUsage, measureDiskUsage } from './disk-usage.js';
 import type { Effect } from './effects.js';
-import { describeKeys, describeWrites, type KeyAccess, type KeyPolicy, MAX_LISTED, MAX_TEXT_LENGTH } from './keys.js';
+import {
+  describeKeys,
+  describeWrites,
+  type KeyAccess,
+  type KeyPolicy,
+  MAX_LISTED,
+  MAX_TEXT_LENGTH,
+  positionsByList,
+} from './keys.js';
 import { RepeatedRefusals } from './repeated-refusals.js';
 import type { Target } from './subjects.js';
 
@@ -14,7 +22,8 @@ export interface AuditLogOptions extends AuditFileOptions {
   readonly clock: Clock;
 }
 
-export interface AuditedCall extends Readonly<Partial<Pick<Effect, 'succeeded' | 'nested' | 'deleted' | 'written'>>> {
+export interface AuditedCall
+  extends Readonly<Partial<Pick<Effect, 'succeeded' | 'nested' | 'deleted' | 'deletes' | 'written'>>> {
   /** Service and method: `KV/Put`. */
   readonly method: string;
   /** `undefined` if the caller is not authenticated. */
@@ -73,8 +82,9 @@ export class AuditLog {
     this.#sink.write(this.#line({ event: 'begins', partialLine }));
   }
 
-  record({ target, keys, written = [], omittedKeys = 0, nested, isRefusal, ...call }: AuditedCall): void {
+  record({ target, keys, written = [], deletes, omittedKeys = 0, nested, isRefusal, ...call }: AuditedCall): void {
     const { lists, omitted } = describeWrites(written, this.#options.keys);
+    const positions = deletes && positionsByList(deletes, lists);
     lists.at(-1)!.push(...(describeKeys(keys, this.#options.keys, omittedKeys + omitted) ?? []));
     for (const [at, list] of lists.entries()) {
       const fields = {
@@ -83,6 +93,7 @@ export class AuditLog {
         run: call.outcome === 'changed' ? this.run : undefined,
         target: target && shortened(target),
         keys: list.length > 0 ? list : undefined,
+        deletes: list.length > 0 ? positions?.[at] : undefined,
         omittedWrites: (at === 0 && written.length > 0 && omittedKeys + omitted) || undefined,
         ...(lists.length > 1 && { part: at + 1, parts: lists.length }),
       };

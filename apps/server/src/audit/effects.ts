@@ -23,6 +23,8 @@ export interface Effect {
   /** Number of deleted keys. */
   deleted?: number;
   written: KeyRange[];
+  /** Of a transaction: the positions in `written` of its deletes. */
+  deletes?: number[];
   /** What was read, and the deletes that matched nothing. */
   keys: KeyAccess[];
   omittedKeys?: number;
@@ -67,6 +69,7 @@ function add(effect: Effect, op: rpc.RequestOp['request'], outcome: KvOutcome | 
   } else if (op?.$case === 'requestDeleteRange' && outcome?.kind === 'delete') {
     const range = fromEtcd(op.value.key, op.value.rangeEnd);
     effect.deleted = (effect.deleted ?? 0) + outcome.deleted;
+    if (outcome.deleted > 0 && effect.succeeded !== undefined) (effect.deletes ??= []).push(effect.written.length);
     if (outcome.deleted > 0) effect.written.push(range);
     else effect.keys.push({ access: 'absent', range });
     if (op.value.prevKv) effect.keys.push({ access: 'read', range });

@@ -53,6 +53,16 @@ export function describeWrites(
   return { lists, omitted: 0 };
 }
 
+/** Turns positions in the ranges of {@link describeWrites} into positions in each of its lists. */
+export function positionsByList(positions: readonly number[], lists: readonly (readonly string[])[]): number[][] {
+  let end = 0;
+  return lists.map(({ length }) => {
+    const start = end;
+    end += length;
+    return positions.filter((at) => at >= start && at < end).map((at) => at - start);
+  });
+}
+
 function describeRange({ start, end, single }: KeyRange, policy: KeyPolicy): string {
   const show = policy === 'plain' ? plain : hashed;
   return single ? show(start) : `[${show(start)}, ${end === null ? '...' : show(end)})`;

@@ -1,18 +1,27 @@
-/* The audit log says `write` for each changed key, and has the number of deleted keys beside it. */
+/* The audit log says `write` for each changed key, and has the number and the positions of the deletes beside it. */
 import type { AuditLine, ConsoleFiles } from '@kontiki/transfer';
 
 /** A long list of keys is logged in `parts`, each with the count of the whole call. */
-export type CountedLine = AuditLine & { readonly deleted?: number; readonly parts?: number };
+export type CountedLine = AuditLine & {
+  readonly deleted?: number;
+  readonly deletes?: readonly number[];
+  readonly parts?: number;
+};
 
 const DELETE_WORD = /(?<=^|\s)delete[ds]?(?:\s+|$)/gi;
 
-/** The keys of a call, with `delete` for those that it has certainly deleted. */
-export function keysTextOf({ keys = [], deleted = 0, parts, method }: CountedLine): string {
+/** The keys of a call, with `delete` for those that it has deleted. Lines of older members do not always tell which. */
+export function keysTextOf({ keys = [], deleted = 0, deletes, parts, method }: CountedLine): string {
+  if (deleted === 0) return keys.join(' ');
   const written = keys.filter((each) => each.startsWith('write '));
   // One range can account for the whole count, so that the other entries are puts.
   const isCounted = written.length === 1 || (written.length === deleted && !written.some((each) => each.endsWith(')')));
-  const areDeleted = deleted > 0 && (method !== 'KV/Txn' || (parts === undefined && isCounted));
-  return keys.map((each) => (areDeleted ? each.replace(/^write/, 'delete') : each)).join(' ');
+  const areDeleted = method !== 'KV/Txn' || (parts === undefined && isCounted);
+  const accessAt = (at: number): string => {
+    if (deletes !== undefined) return deletes.includes(at) ? 'delete' : 'write';
+    return areDeleted ? 'delete' : 'write/delete';
+  };
+  return keys.map((each, at) => each.replace(/^write/, accessAt(at))).join(' ');
 }
 
 /** A search in which the word "delete" also finds the transactions and revoked leases that have deleted keys. */
