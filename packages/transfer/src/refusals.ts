@@ -1,6 +1,6 @@
 /** The errors of etcd that it gives before a request is proposed, or in place of applying it. */
 const REFUSED =
-  /etcdserver: .*(permission|auth|user name|role|not found|not provided|exists?$|too large|too many|duplicate key|space exceeded|compacted|future revision|learner|not leader|invalid|unhealthy|not enough|bad leader)|at its memory budget|prefix quota exceeded|(trying to send|received) message larger/;
+  /etcdserver: .*(permission|auth|user name|role|not found|not provided|exists?$|too large|too many|duplicate key|space exceeded|compacted|future revision|learner|not leader|invalid|unhealthy|not enough|bad leader)|password length exceeds|at its memory budget|prefix quota exceeded|(trying to send|received) message larger/;
 
 /**
  * Whether a request that has failed with this message is known to have no effect. After any other failure, such as a
@@ -13,9 +13,12 @@ export function isRefusal(message: string): boolean {
 /** Parts of the server's messages. This package runs in browsers and imports no other, so a test compares them with their source. */
 const TEXTS = {
   Compacted: 'compacted',
+  InvalidAuthMgmt: 'invalid auth management',
   NoSpace: 'space exceeded',
+  PasswordTooLong: 'password length exceeds',
   PermissionDenied: 'permission denied',
   RequestTooLarge: 'request is too large',
+  RequestTooManyRequests: 'too many requests',
   TooManyOps: 'too many operations',
   CertificateAtGateway: 'CommonName of client',
 } as const;

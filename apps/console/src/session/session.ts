@@ -38,6 +38,8 @@ export class Session {
   readonly leaseDeadlines: LeaseDeadlines;
   /** Whether the member is cut off from the majority. The shell finds it out. */
   readonly isQuorumLost: Signal<boolean> = signal(false);
+  /** Counts how often the member has come back, or has got its quorum back. The shell finds it out. */
+  readonly recoveries: Signal<number> = signal(0);
   /** What the end of the login has interrupted. The login form shows it. */
   readonly interrupted: Signal<string> = signal('');
   readonly actions: Actions = new Actions({

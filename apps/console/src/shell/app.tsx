@@ -6,8 +6,9 @@ import { AccessPage } from '../pages/access/access-page.js';
 import { ActionBar } from '../pages/actions/action-bar.js';
 import { ClusterPage } from '../pages/cluster/cluster-page.js';
 import { KeysPage } from '../pages/keys/keys-page.js';
+import { pausedFilterOf } from '../pages/live/events.js';
 import { LivePage } from '../pages/live/live-page.js';
-import type { Route } from '../session/route.js';
+import { formatRoute, type Route } from '../session/route.js';
 import { type Session, SessionContext } from '../session/session.js';
 import { Confirm } from '../ui/confirm.js';
 import { Problem } from '../ui/task.js';
@@ -25,13 +26,15 @@ interface Page {
   readonly title: TextId;
   readonly Content: ComponentType;
   readonly isForRoot?: true;
+  /** The parameters of its link. Default: none. */
+  readonly paramsOf?: (user: string) => Route['params'];
 }
 
 /** In the order of the navigation. The first one is shown at the start. */
 const PAGES: readonly [Page, ...Page[]] = [
   { id: 'keys', title: 'keys', Content: KeysPage },
   { id: 'cluster', title: 'cluster', Content: ClusterPage },
-  { id: 'live', title: 'live', Content: LivePage },
+  { id: 'live', title: 'live', Content: LivePage, paramsOf: pausedFilterOf },
   { id: 'access', title: 'access', Content: AccessPage, isForRoot: true },
 ];
 
@@ -62,10 +65,10 @@ export function App({ session }: { readonly session: Session }): JSX.Element {
           <span class="title">Kontiki</span>
         </h1>
         <nav>
-          {pages.map(({ id, title }, i) => (
+          {pages.map(({ id, title, paramsOf }, i) => (
             <a
               key={id}
-              href={`#/${id}`}
+              href={formatRoute({ page: id, params: paramsOf?.(user) ?? {} })}
               data-shortcut={String(i + 1)}
               aria-current={id === current.id ? 'page' : undefined}
             >

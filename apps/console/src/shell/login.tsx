@@ -10,9 +10,9 @@ const CHECK_MS = 2000;
 /** Asks for a user of the cluster, for as long as authentication is enabled. */
 export function Login(): JSX.Element {
   const session = useSession();
-  const task = useTask();
   const [name, setName] = useState(session.user.peek());
   const [password, setPassword] = useState('');
+  const task = useTask([name, password]);
   const user = useRef<HTMLInputElement>(null);
   useEffect(() => user.current!.focus(), []);
   // If the member does not respond, the shell says so.

@@ -17,16 +17,20 @@ interface ConfirmProps {
 
 /** Says what will happen, and does it with the second click. */
 export function Confirm({ title, children, action, isDangerous = false, run, onClose }: ConfirmProps): JSX.Element {
-  const task = useTask();
+  const task = useTask([]);
   const confirm = (event: Event): void => {
     event.preventDefault();
     void task.run(async () => {
       if ((await run()) !== 'ask') onClose();
     });
   };
+  // A render between the two events of a checkbox would reset it, so it counts at its second one.
+  const onInput = ({ target }: Event): void => {
+    if (!['checkbox', 'radio'].includes((target as HTMLInputElement).type)) task.clearError();
+  };
   return (
     <Dialog title={title} onClose={onClose}>
-      <form class="confirm" onSubmit={confirm}>
+      <form class="confirm" onSubmit={confirm} onInput={onInput} onChange={task.clearError}>
         {children}
         <Problem error={task.error} />
         <div class="actions">

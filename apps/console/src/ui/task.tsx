@@ -1,6 +1,6 @@
 import { isServerError, TransferError } from '@kontiki/transfer';
 import type { JSX } from 'preact';
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { Code, GatewayError } from '../api/gateway.js';
 import { t } from '../i18n/index.js';
 import { useSession } from '../session/session.js';
@@ -9,6 +9,8 @@ export interface Task {
   readonly isBusy: boolean;
   /** Of the last call that has ended. */
   readonly error: Error | undefined;
+  /** Forgets the error, because its cause may be gone. One that says that a change may have been applied stays. */
+  clearError(): void;
   /** Runs a call, shows that it is running, and keeps its error. A call that was started later wins. */
   run(call: () => Promise<void>): Promise<void>;
   /**
@@ -24,11 +26,18 @@ const RETRY_MS = 2000;
 /** A member can come back, and a permission can be granted. */
 const PASSING_CODES: readonly number[] = [Code.Unavailable, Code.PermissionDenied];
 
-export function useTask(): Task {
+/** @param inputs  of a call that the user starts. Its error ends when they change, or when the member recovers */
+export function useTask(inputs?: readonly unknown[]): Task {
   const session = useSession();
   const [state, setState] = useState<{ readonly isBusy: boolean; readonly error?: Error }>({ isBusy: false });
   const generation = useRef(0);
   useEffect(() => () => void generation.current++, []);
+  const clearError = (): void =>
+    setState((before) => {
+      const { isBusy, error } = before;
+      return error === undefined || (error instanceof GatewayError && error.isOutcomeUnknown) ? before : { isBusy };
+    });
+  useLayoutEffect(clearError, inputs === undefined ? [] : [...inputs, session.recoveries.value]);
   const start = (call: Parameters<Task['read']>[0], isRepeated: boolean): Promise<void> => {
     const current = ++generation.current;
     const isLatest = (): boolean => current === generation.current;
@@ -49,6 +58,7 @@ export function useTask(): Task {
   return {
     isBusy: state.isBusy,
     error: state.error,
+    clearError,
     run: (call) => start(call, false),
     read: (call) => start(call, true),
   };
@@ -87,5 +97,8 @@ function explanationOf(error: Error): string | undefined {
   if (error.code === Code.PermissionDenied) return t('error.permission');
   if (isServerError(error, 'Compacted')) return t('error.compacted');
   if (isServerError(error, 'NoSpace')) return t('error.space');
+  if (isServerError(error, 'InvalidAuthMgmt')) return t('error.root');
+  if (isServerError(error, 'PasswordTooLong')) return t('error.longPassword');
+  if (isServerError(error, 'RequestTooManyRequests')) return t('error.busy');
   return undefined;
 }

@@ -389,6 +389,11 @@ describe.skipIf(launchOptions === undefined)('the console of a cluster of three'
     await page.getByRole('textbox', { name: 'Password' }).fill('rose');
     await web.click('Log in');
     await page.getByText('authentication failed').waitFor();
+    const json = { code: 2, message: 'etcdserver: too many requests' };
+    await page.route(/auth\/authenticate/, (route) => route.fulfill({ status: 500, json }), { times: 1 });
+    await web.click('Log in');
+    await page.getByText('Wait a minute').waitFor();
+    await web.picture('many-logins');
     await page.getByRole('textbox', { name: 'Password' }).fill('tulip');
     await web.click('Log in');
     // She may not manage users, so she begins at her keys.
@@ -400,6 +405,21 @@ describe.skipIf(launchOptions === undefined)('the console of a cluster of three'
     await page.getByRole('textbox', { name: 'Password' }).fill('secret');
     await web.click('Log in');
     await page.getByRole('link', { name: 'Access' }).click();
+    const choose = async (name: string): Promise<void> => {
+      await page.locator('.item', { hasText: 'root' }).first().getByRole('button').last().click();
+      await page.getByRole('menuitem', { name }).click();
+    };
+    await choose('Delete');
+    await web.confirm('Delete');
+    await page.getByText('Disable authentication first').waitFor();
+    await web.picture('delete-root');
+    await web.confirm('Cancel');
+    await choose('Password');
+    for (const field of await page.locator('dialog input').all()) await field.fill('x'.repeat(73));
+    await web.confirm('Save');
+    await page.getByText('Choose a shorter one').waitFor();
+    await web.picture('long-password');
+    await web.confirm('Cancel');
     await web.click('Disable authentication');
     await web.confirm('Disable authentication');
     await page.getByText('Authentication is disabled: every client').waitFor();

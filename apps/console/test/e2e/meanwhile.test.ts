@@ -68,6 +68,24 @@ describe.skipIf(launchOptions === undefined)('the console when a key changes mea
     expect(await web.stored('file')).toBe('second');
   });
 
+  it.each([
+    ['Theirs', '\xff\x00\xfe'],
+    ['Mine', 'mine'],
+  ])('stores the bytes of "%s" if the other value is no text', async (side, expected) => {
+    await web.put(side, 'text');
+    await web.open(`#/keys?key=${side}`);
+    await web.click('Edit');
+    await web.write('mine');
+    await web.put(side, '\xff\x00\xfe');
+    await web.save();
+    await web.choose(side);
+    await web.picture('merge-bytes');
+    await web.click('Use the merged text');
+    await web.save();
+    await web.button('Edit').waitFor();
+    expect(await web.stored(side)).toBe(expected);
+  });
+
   it('saves over its own text whose response was lost', async () => {
     await web.put('own', 'first');
     await web.open('#/keys?key=own');

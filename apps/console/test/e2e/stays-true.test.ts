@@ -59,6 +59,132 @@ describe.skipIf(launchOptions === undefined)('the console drops nothing silently
     await expect.poll(() => rows.allInnerTexts()).toEqual([expect.stringContaining('Deleted: 1')]);
   });
 
+  it('tells the deleted key of a rename from the written one in the audit log', async () => {
+    await web.put('name/old', 'v');
+    const put = { request_put: { key: btoa('name/new'), value: btoa('v') } };
+    await web.call('kv/txn', { success: [put, { request_delete_range: { key: btoa('name/old') } }] });
+    await web.open('#/access');
+    await see('write name/new delete name/old');
+    await web.page.locator('table.log').scrollIntoViewIfNeeded();
+    await web.picture('audit-rename');
+  });
+
+  it('follows the users and roles of other clients, and a grant takes no permission away', async () => {
+    await web.open('#/access');
+    await web.button('Add a role').waitFor();
+    await web.call('auth/role/add', { name: 'later' });
+    await web.click('Grant');
+    await web.call('auth/role/grant', { name: 'later', perm: { key: btoa('g/'), range_end: btoa('g0') } });
+    await web.page.getByLabel('Prefix; empty means all keys').fill('g/');
+    await web.choose('write');
+    await see('It keeps what it has');
+    await web.picture('grant');
+    await web.confirm('Save');
+    await web.page.getByRole('dialog').waitFor({ state: 'detached' });
+    expect(await web.call('auth/role/get', { role: 'later' })).toMatchObject({ perm: [{ permType: 'READWRITE' }] });
+    await web.call('auth/role/delete', { role: 'later' });
+    await gone('all keys that begin with g/');
+  });
+
+  it('shows older versions of a key on request', async () => {
+    for (let i = 0; i < 205; i++) await web.put('often', `version ${i}`);
+    await web.open('#/keys?key=often&tab=history');
+    const versions = web.page.locator('.versions button[aria-pressed]');
+    await web.button('Show older versions').scrollIntoViewIfNeeded();
+    await web.picture('older-versions');
+    await web.click('Show older versions');
+    await expect.poll(() => versions.count()).toBe(205);
+    await versions.last().click();
+    await see('version 0');
+  });
+
+  it('drops an error when the input that has caused it is changed', async () => {
+    const problem = web.page.locator('.problem');
+    const expectGone = async (name: string, change: () => Promise<unknown>): Promise<void> => {
+      await problem.waitFor();
+      await web.picture(`error-${name}`);
+      await change();
+      await expect.poll(() => problem.count()).toBe(0);
+    };
+    await web.put('errors/binary', '\xff');
+    await web.open('#/keys?folder=errors/');
+    const goTo = web.page.locator('.go-to');
+    for (const change of [() => goTo.fill(''), () => web.open('#/keys?folder=errors/&rev=1')]) {
+      await goTo.fill('99999999');
+      await goTo.press('Enter');
+      await expectGone('time', change);
+    }
+    await web.open('#/keys?folder=errors/');
+    await web.act('Export as…');
+    await web.choose('.env');
+    await web.confirm('Download');
+    await expectGone('export', () => web.choose('YAML'));
+    await web.page.keyboard.press('Escape');
+    await web.click('New key');
+    const name = web.page.locator('.new-key input').first();
+    await name.fill('errors/binary');
+    await web.click('Save');
+    await expectGone('new-key', () => name.fill('errors/other'));
+    await web.click('Cancel');
+  });
+
+  it('drops the error of a snapshot when the member responds again', async () => {
+    await web.open('#/cluster');
+    const task = web.page.locator('.tasks li').first();
+    await task.waitFor();
+    await web.page.route(/members\.json|\/v3\//, (route) => route.abort());
+    await task.getByRole('button').click();
+    await task.locator('.problem').waitFor();
+    await see('The other members may still respond');
+    await web.page.unrouteAll();
+    await task.getByText('All data of this member').waitFor();
+  });
+
+  it('says that the cluster works only while a majority responds', async () => {
+    const { header, members } = await web.call<{ header: object; members: object[] }>('cluster/member/list', {});
+    const others = [2, 3].map((id) => ({ ID: String(id), name: `m${id}` }));
+    await web.page.route(/member\/list/, (route) =>
+      route.fulfill({ json: { header, members: [...members, ...others] } }),
+    );
+    const own = await (await fetch(`${web.url}/console/members.json`)).json();
+    let second: object = { isConnected: true, version: '0.7.0' };
+    await web.page.route(/members\.json/, (route) =>
+      route.fulfill({ json: { ...(own as object), 2: { name: 'm2', ...second }, 3: { name: 'm3' } } }),
+    );
+    await web.open('#/cluster');
+    await see('the cluster works');
+    // The member still takes itself for the leader, at first with an open connection to m2.
+    second = { isConnected: true };
+    for (const page of ['cluster', 'keys']) {
+      await web.open(`#/${page}`);
+      await see('No response from m2');
+      await web.picture(`unconfirmed-${page}`);
+      expect(await web.page.getByText('the cluster works.').count()).toBe(0);
+    }
+    second = {};
+    await web.open('#/cluster');
+    await see('There is no leader');
+    await web.picture('minority');
+    expect(await web.page.getByText('the cluster works.').count()).toBe(0);
+  });
+
+  it('fits long names of clients and of their keys into the page', async () => {
+    const closed = new AbortController();
+    const key = btoa('/registry/validatingadmissionpolicybindings/default');
+    await fetch(`${web.url}/v3/watch`, {
+      method: 'POST',
+      headers: { 'user-agent': 'kube_apiserver/v1.36.0_linux_amd64_kubernetes/0123456789ab' },
+      body: JSON.stringify({ create_request: { key } }),
+      signal: closed.signal,
+    });
+    await web.open('#/live?tab=clients');
+    await see('kube_apiserver');
+    await web.page.getByLabel('connections of this browser').check();
+    await web.picture('clients-long');
+    expect(await web.page.locator('.scroll').evaluate((each) => each.scrollWidth - each.clientWidth)).toBe(0);
+    closed.abort();
+  });
+
   it('lists its own connections only on request', async () => {
     await web.call('kv/range', { key: btoa('a') });
     await web.open('#/live?tab=clients');
@@ -105,6 +231,8 @@ describe.skipIf(launchOptions === undefined)('the console drops nothing silently
     await web.page.locator('pre.value', { hasText: 'earlier' }).waitFor();
     await web.put('seen/b', 'while away');
     await web.page.goBack();
+    await web.button('Continue (2 waiting)').waitFor();
+    for (const name of ['Live', 'Cluster', 'Live']) await web.page.getByRole('link', { name, exact: true }).click();
     await web.click('Continue (2 waiting)');
     await see('while away');
   });

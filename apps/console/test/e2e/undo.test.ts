@@ -79,13 +79,14 @@ describe.skipIf(launchOptions === undefined)('undo and its plan in the console',
       await see('There are no earlier changes');
       await web.picture(`history-move-${side}`);
       expect(await web.violations()).toEqual([]);
+      await web.click('Show its 5 revisions');
+      await expect.poll(() => rows.filter({ hasText: side === 'old' ? 'deleted' : 'created' }).count()).toBe(5);
+      await web.page.reload();
       await rows.filter({ hasText: '300 moved' }).getByRole('button', { name: 'Undo…' }).click();
       await web.button('Undo 300').waitFor();
       await web.picture(`history-undo-${side}`);
       await web.confirm('Undo 300');
       await web.click('OK');
-      await web.click('Show its 5 revisions');
-      await expect.poll(() => rows.filter({ hasText: side === 'old' ? 'deleted' : 'created' }).count()).toBe(5);
       expect(await contentOf(root)).toEqual(before);
     },
   );
@@ -149,7 +150,7 @@ describe.skipIf(launchOptions === undefined)('undo and its plan in the console',
     await web.confirm('Undo 2');
     await web.click('OK');
     expect([await web.count('in/'), await web.count('out/')]).toEqual([2, 0]);
-    await web.button('Undo…').nth(1).click();
+    await web.page.locator('.revisions > li', { hasText: '1 deleted' }).getByRole('button', { name: 'Undo…' }).click();
     await see('copies remain under their new names, which this undo cannot delete: 1');
     await web.picture('undo-copies');
   });

@@ -77,6 +77,7 @@ export const access = {
   'role.follower': 'Follower',
   'role.grant': 'Grant',
   'role.grantExplained': '{role} gets: {permission}.',
+  'role.grantKeeps': 'It keeps what it has for these keys. To take a right away, revoke the permission first.',
   'role.grantTitle': 'Grant permissions to {role}',
   'role.leader': 'Leader',
   'role.learner': 'Learner',

@@ -45,6 +45,7 @@ export const actions = {
   'changed.modified': 'was written',
   'changed.taken': 'stays out: its new name exists',
   'changed.unknown': 'is not known: it may have been done before others changed the key',
+  'changed.values': '“−” marks the value that a key has now, and “+” the planned one.',
   'changed.with.delete': 'Unless you skip them, these keys are deleted whatever value they have by then.',
   'changed.with.duplicate': 'Unless you skip them, those that exist are copied with the value that they have by then.',
   'changed.with.import':

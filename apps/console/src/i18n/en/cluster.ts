@@ -62,6 +62,8 @@ export const cluster = {
   'health.single': 'It has one member: if it fails, nothing can be read or written until it is back.',
   'health.spare': 'All {voters} members are connected. {spare} of them can fail without an interruption.',
   'health.stillWorks': 'This member still serves its keys, their history and a snapshot.',
+  'health.unconfirmed': 'No response from {members}.',
+  'health.unconfirmedExplained': 'Those that respond are no majority, so writes may fail.',
   'health.unstarted': 'Added, but not started yet: {members}.',
   'health.unstartedRemedy': 'The menu of such a member has its start command.',
   load: 'Load of {member}',

@@ -10,11 +10,16 @@ export const common = {
   'copy.as': 'Copy as {form}',
   delete: 'Delete',
   download: 'Download',
+  'error.busy':
+    'The member is overloaded, or delays logins from this address after wrong passwords. Wait a minute, and try again.',
   'error.certificate':
     'The certificate of this browser names a user, which the console does not accept. Use one from “kontikictl cert issue browser --no-login”, and log in with a password.',
   'error.cluster': 'The cluster cannot do this at the moment.',
   'error.compacted': 'This part of the history has been removed by a compaction.',
+  'error.longPassword': 'A password can have at most 72 bytes. Choose a shorter one.',
   'error.permission': 'Your user lacks the permission.',
+  'error.root':
+    'While authentication is enabled, the user root and its role cannot be deleted or separated. Disable authentication first.',
   'error.space': 'The database is full. Compact it on the page Cluster: that frees space.',
   'error.unavailable': 'The server does not respond.',
   'error.unknown':

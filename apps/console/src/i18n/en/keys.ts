@@ -53,7 +53,7 @@ export const keys = {
   'history.created': 'created',
   'history.deleted': 'deleted',
   'history.empty': 'No changes were found.',
-  'history.more': 'Older versions are left out.',
+  'history.more': 'Show older versions',
   'history.moved': 'moved',
   'history.movedFrom': 'from {key}',
   'history.movedTo': 'to {key}',

@@ -73,6 +73,7 @@ export const access: Readonly<Record<keyof typeof english, string>> = {
   'role.follower': '跟随者',
   'role.grant': '授权',
   'role.grantExplained': '{role} 将获得：{permission}。',
+  'role.grantKeeps': '该角色保留对这些键已有的权限。如需取消某项权限，请先撤销该授权。',
   'role.grantTitle': '向 {role} 授权',
   'role.leader': '领导者',
   'role.learner': '学习者',

@@ -46,6 +46,7 @@ export const actions: Readonly<Record<keyof typeof english, string>> = {
   'changed.modified': '已被写入',
   'changed.taken': '无法包含：新名称已存在',
   'changed.unknown': '结果未知：可能在他人更改该键之前已经完成',
+  'changed.values': '“−”表示键现在的值，“+”表示计划写入的值。',
   'changed.with.delete': '如果包含这些键，无论届时的值是什么，它们都会被删除。',
   'changed.with.duplicate': '如果包含这些键，仍存在的键将以届时的值创建副本。',
   'changed.with.import': '如果包含这些键，无论届时的值是什么，它们都会被覆盖。已删除的键将重新创建，且不带租约。',

@@ -58,6 +58,8 @@ export const cluster: Readonly<Record<keyof typeof english, string>> = {
   'health.single': '集群只有一个成员：如果它发生故障，在恢复之前无法读写。',
   'health.spare': '所有 {voters} 个成员均已连接。其中 {spare} 个发生故障也不会中断服务。',
   'health.stillWorks': '此成员仍可提供它保存的键、其历史以及快照。',
+  'health.unconfirmed': '{members} 没有响应。',
+  'health.unconfirmedExplained': '有响应的成员不构成多数，写入可能失败。',
   'health.unstarted': '已添加但尚未启动：{members}。',
   'health.unstartedRemedy': '这类成员的菜单中有它的启动命令。',
   load: '{member} 的负载',

@@ -53,7 +53,7 @@ export const keys: Readonly<Record<keyof typeof english, string>> = {
   'history.created': '已创建',
   'history.deleted': '已删除',
   'history.empty': '未找到更改。',
-  'history.more': '更早的版本未列出。',
+  'history.more': '显示更早的版本',
   'history.moved': '已移动',
   'history.movedFrom': '来自 {key}',
   'history.movedTo': '移至 {key}',

@@ -1,17 +1,20 @@
 import { parseKey } from '@kontiki/transfer';
 import type { JSX } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { ROOT } from '../../api/rights.js';
 import { t } from '../../i18n/index.js';
 import { useSession } from '../../session/session.js';
 import { Confirm } from '../../ui/confirm.js';
 import { Loading } from '../../ui/loading.js';
+import { usePolling } from '../../ui/polling.js';
 import { Problem, useTask } from '../../ui/task.js';
-import { type AccessState, readAccess } from './access-state.js';
+import { type AccessState, readAccess, readAccessVersion } from './access-state.js';
 import { ExplainedAccess } from './access-to-key.js';
 import { Audit } from './audit.js';
 import { Roles } from './roles.js';
 import { Users } from './users.js';
+
+const REFRESH_MS = 3000;
 
 /** Users, roles, and who may do what with a key. */
 export function AccessPage(): JSX.Element {
@@ -20,9 +23,17 @@ export function AccessPage(): JSX.Element {
   const task = useTask();
   const [state, setState] = useState<AccessState>();
   const [isSwitching, setSwitching] = useState(false);
-  const reload = (): Promise<void> => task.read(async () => setState(await readAccess(gateway)));
+  const generation = useRef(0);
+  const reload = (): Promise<void> =>
+    task.read(async () => {
+      const current = ++generation.current;
+      const next = await readAccess(gateway);
+      if (current === generation.current) setState(next);
+    });
+  // If the member does not respond, the shell says so.
+  const { result: version } = usePolling((signal) => readAccessVersion(gateway, signal), REFRESH_MS);
   // Users and roles are read through the leader, so again when there can be one.
-  useEffect(() => void (session.isQuorumLost.value || reload()), [session.isQuorumLost.value]);
+  useEffect(() => void (session.isQuorumLost.value || reload()), [session.isQuorumLost.value, version]);
   if (state === undefined) {
     return (
       <div class="page">

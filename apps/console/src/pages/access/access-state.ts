@@ -1,7 +1,7 @@
 import type { Gateway } from '../../api/gateway.js';
 import { isQuotaRole } from '../../api/quotas.js';
 import { type Permission, readPermissions } from '../../api/rights.js';
-import type { Role, User } from './permissions.js';
+import { type Role, type User, withHeld } from './permissions.js';
 
 export interface AccessState {
   /** Whether users have to log in. */
@@ -33,9 +33,19 @@ export async function readAccess(gateway: Gateway): Promise<AccessState> {
   };
 }
 
-/** Grants a permission. */
+/** A text that changes whenever the result of {@link readAccess} does. @throws GatewayError */
+export async function readAccessVersion(gateway: Gateway, signal: AbortSignal): Promise<string> {
+  const status = await gateway.call<{ readonly enabled?: boolean; readonly authRevision?: string }>(
+    'auth/status',
+    {},
+    signal,
+  );
+  return `${status.enabled} ${status.authRevision}`;
+}
+
+/** Adds a permission to those of a role. The server replaces one for the same keys, so that is read first. */
 export async function grant(gateway: Gateway, role: string, permission: Permission): Promise<void> {
-  const { canRead, canWrite, key, end } = permission;
+  const { canRead, canWrite, key, end } = withHeld(permission, await readPermissions(gateway, role));
   const permType = canRead && canWrite ? 'READWRITE' : canWrite ? 'WRITE' : 'READ';
   const perm = { permType, key: btoa(key), range_end: btoa(end) };
   await gateway.call('auth/role/grant', { name: role, perm });

@@ -16,6 +16,16 @@ export function covers({ key, end }: Permission, wanted: Key): boolean {
   return wanted >= key && (end === '\0' || wanted < end);
 }
 
+/** A permission with the rights that a role has for exactly the same keys. */
+export function withHeld(permission: Permission, held: readonly Permission[]): Permission {
+  const same = [permission, ...held.filter(({ key, end }) => key === permission.key && end === permission.end)];
+  return {
+    ...permission,
+    canRead: same.some(({ canRead }) => canRead),
+    canWrite: same.some(({ canWrite }) => canWrite),
+  };
+}
+
 /** What a user may do with a key, and the roles that allow it. */
 export interface Explanation {
   readonly user: string;

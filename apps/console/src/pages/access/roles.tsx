@@ -8,7 +8,7 @@ import { Choice } from '../../ui/choice.js';
 import { Confirm } from '../../ui/confirm.js';
 import { usePages } from '../../ui/pager.js';
 import { grant, revoke } from './access-state.js';
-import { type Role, scopeOf } from './permissions.js';
+import { type Role, scopeOf, withHeld } from './permissions.js';
 
 interface RolesProps {
   readonly roles: readonly Role[];
@@ -100,7 +100,13 @@ export function Roles({ roles, isReadOnly, onChanged }: RolesProps): JSX.Element
           </label>
         </Confirm>
       )}
-      {asked?.kind === 'grant' && <Grant role={asked.role} onChanged={onChanged} onClose={close} />}
+      {asked?.kind === 'grant' && (
+        <Grant
+          role={roles.find((each) => each.name === asked.role.name) ?? asked.role}
+          onChanged={onChanged}
+          onClose={close}
+        />
+      )}
       {asked?.kind === 'delete' && (
         <Confirm
           title={t('delete')}
@@ -155,6 +161,8 @@ function Grant({ role, onChanged, onClose }: GrantProps): JSX.Element {
     key: key || '\0',
     end: scope === 'key' ? '' : endOfPrefix(key),
   };
+  const total = withHeld(permission, role.permissions);
+  const keepsMore = total.canRead !== permission.canRead || total.canWrite !== permission.canWrite;
   const save = async (): Promise<void> => {
     await grant(gateway, role.name, permission);
     await onChanged();
@@ -184,7 +192,8 @@ function Grant({ role, onChanged, onClose }: GrantProps): JSX.Element {
         value={rights}
         onChange={setRights}
       />
-      <p>{t('role.grantExplained', { role: role.name, permission: describe(permission) })}</p>
+      <p>{t('role.grantExplained', { role: role.name, permission: describe(total) })}</p>
+      {keepsMore && <p class="note">{t('role.grantKeeps')}</p>}
     </Confirm>
   );
 }

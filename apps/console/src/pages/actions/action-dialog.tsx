@@ -10,6 +10,7 @@ import { Problem } from '../../ui/task.js';
 import { keyLabel } from '../../values/key-label.js';
 import { KeyList } from './key-list.js';
 import { doneText, ProgressBar } from './progress.js';
+import { TheirValue } from './their-value.js';
 
 interface ActionDialogProps {
   readonly action: Action;
@@ -74,6 +75,7 @@ function Ending({ action, report, onUndo }: ActionDialogProps & { readonly repor
   const { kind } = action;
   // An undo never overwrites what others have changed.
   const canInclude = kind !== 'undo' && changed.some((each) => each.canInclude);
+  const overwrites = canInclude && ['restore', 'import', 'delete'].includes(kind);
   const writes = useMemo(() => undoableWrites(kind, report), [kind, report]);
   const isDenied =
     error instanceof TransferError || (error instanceof GatewayError && error.code === Code.PermissionDenied);
@@ -93,11 +95,13 @@ function Ending({ action, report, onUndo }: ActionDialogProps & { readonly repor
       {changed.length > 0 && (
         <>
           <h3>{t('action.changedTitle')}</h3>
+          {overwrites && <p class="muted">{t('changed.values')}</p>}
           <KeyList
             items={changed}
-            render={({ key, reason }) => (
+            render={({ key, reason, step }) => (
               <>
                 {keyLabel(key)} <span class="muted reason">{t(`changed.${reason}`)}</span>
+                {overwrites && <TheirValue key={key} name={key} planned={step.value} />}
               </>
             )}
           />

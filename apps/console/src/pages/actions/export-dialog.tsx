@@ -21,13 +21,13 @@ interface ExportDialogProps {
 
 /** Exports keys in the format that the user chooses. */
 export function ExportDialog({ prefix, selection, revision, onClose }: ExportDialogProps): JSX.Element {
-  const exporting = useExport();
   const [format, setFormat] = useState<ExportFormat>('kontiki');
   const [chosen, setRelative] = useState<boolean>();
   const [closed] = useState(() => new AbortController());
   useEffect(() => () => closed.abort(), []);
   // The name of a variable has no folder.
   const relative = prefix !== '' && (chosen ?? format === 'env');
+  const exporting = useExport([format, relative]);
   const save = (): Promise<void> => exporting.save({ prefix, revision, format, relative }, selection, closed.signal);
   return (
     <Dialog title={t('folder.export')} onClose={onClose}>

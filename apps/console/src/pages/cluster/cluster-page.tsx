@@ -1,3 +1,4 @@
+import { assessHealth } from '@kontiki/diagnosis';
 import type { JSX } from 'preact';
 import { readQuotas } from '../../api/quotas.js';
 import { t } from '../../i18n/index.js';
@@ -24,21 +25,24 @@ const REFRESH_MS = 3000;
 
 /** The members of the cluster, the database of this one, its load, and their maintenance. */
 export function ClusterPage(): JSX.Element {
-  const { gateway, settings, rights } = useSession();
+  const { gateway, settings, rights, isQuorumLost } = useSession();
   const { result: state, error, refresh: onChanged } = usePolling((signal) => readCluster(gateway, signal), REFRESH_MS);
   // If the member does not respond, the error above says so.
   const { result: quotas = [] } = usePolling((signal) => readQuotas(gateway, signal), REFRESH_MS);
   const { isRoot } = rights.value;
   const isReadOnly = settings.isReadOnly || !isRoot;
+  // Without a quorum, a read that needs a login only times out. The shell learns of the loss earlier.
+  const isCurrent =
+    state !== undefined && error === undefined && (!isQuorumLost.value || assessHealth(state.members).isQuorumLost);
   return (
     <div class="page">
-      {(state === undefined || error !== undefined) && <LostQuorum />}
+      {!isCurrent && <LostQuorum />}
       <Problem error={error} />
       {error !== undefined && state !== undefined && <OtherConsoles members={state.members} />}
       {state === undefined && error === undefined && <Loading />}
       {state !== undefined && (
         <>
-          {error === undefined && <Health state={state} warnings={quotaWarnings(state, quotas)} />}
+          {isCurrent && <Health state={state} warnings={quotaWarnings(state, quotas)} />}
           <CertificateExpiry members={state.members} />
           <Rebuilds />
           <Facts state={state} />

@@ -1,4 +1,4 @@
-import { type Alarm, type Expiry, parseAlarm } from '@kontiki/diagnosis';
+import { type Alarm, assessHealth, type Expiry, parseAlarm } from '@kontiki/diagnosis';
 import type { Gateway } from '../../api/gateway.js';
 
 const TROUBLE_KINDS = ['low_space', 'corruption', 'disk_stall', 'low_memory', 'files_lost'] as const;
@@ -65,8 +65,10 @@ export async function readCluster(gateway: Gateway, signal: AbortSignal): Promis
       isThis: member.ID === status.header.member_id,
     };
   });
+  // After the loss of its quorum, a member names the last leader until its election timeout.
+  const { isQuorumLost } = assessHealth(members);
   return {
-    members: members.sort(byName),
+    members: members.map((member) => ({ ...member, isLeader: member.isLeader && !isQuorumLost })).sort(byName),
     alarms: (status.errors ?? []).flatMap(parseAlarm),
     term: Number(status.raftTerm ?? 0),
     revision: Number(status.header.revision ?? 0),
@@ -83,6 +85,18 @@ export async function readConnections(gateway: Gateway, signal: AbortSignal): Pr
   return Object.entries(states)
     .map(([id, state]) => memberOf(id, state))
     .sort(byName);
+}
+
+/**
+ * The connected voters that do not respond, if the others are no majority without them. The connection to a machine that
+ * has failed stays open for some seconds, so only responses show that the cluster works.
+ */
+export function unconfirmedOf(members: readonly MemberState[]): readonly MemberState[] {
+  const { connected, needed, isQuorumLost } = assessHealth(members);
+  const mute = members.filter(
+    ({ isLearner, isConnected, version }) => !isLearner && isConnected && version === undefined,
+  );
+  return !isQuorumLost && connected - mute.length < needed ? mute : [];
 }
 
 function memberOf(id: string, state: StateBody): MemberState {

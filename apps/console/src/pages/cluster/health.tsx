@@ -1,7 +1,7 @@
 import { assessHealth } from '@kontiki/diagnosis';
 import type { ComponentChildren, JSX } from 'preact';
 import { t } from '../../i18n/index.js';
-import type { ClusterState } from './cluster-state.js';
+import { type ClusterState, unconfirmedOf } from './cluster-state.js';
 import type { Warning } from './full-quotas.js';
 
 interface HealthProps {
@@ -15,7 +15,8 @@ export function Health({ state, warnings = [], children }: HealthProps): JSX.Ele
   const { members, alarms } = state;
   const hasLeader = members.some(({ isLeader }) => isLeader);
   const health = assessHealth(members, { hasLeader, hasAlarm: alarms.length > 0 });
-  const level = health.level === 'good' && warnings.length > 0 ? 'warning' : health.level;
+  const unconfirmed = unconfirmedOf(members).map(nameOf);
+  const level = health.level === 'good' && warnings.length + unconfirmed.length > 0 ? 'warning' : health.level;
   const { voters, connected, needed, spare, isQuorumLost, troubles } = health;
   const silent = health.disconnected.map(nameOf);
   const unstarted = health.unstarted.map(nameOf);
@@ -44,10 +45,16 @@ export function Health({ state, warnings = [], children }: HealthProps): JSX.Ele
           {t(`trouble.${kind}Remedy`)}
         </p>
       ))}
+      {unconfirmed.length > 0 && (
+        <p>
+          <strong>{t('health.unconfirmed', { members: unconfirmed.join(', ') })}</strong>{' '}
+          {t('health.unconfirmedExplained')}
+        </p>
+      )}
       {silent.length > 0 && (
         <p>
           <strong>{t('health.silent', { members: silent.join(', ') })}</strong>{' '}
-          {hasLeader && t('health.silentExplained', { spare })}{' '}
+          {hasLeader && unconfirmed.length === 0 && t('health.silentExplained', { spare })}{' '}
           {t(isQuorumLost ? 'health.quorumRemedy' : 'health.remedy')}
         </p>
       )}

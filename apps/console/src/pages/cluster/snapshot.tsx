@@ -10,7 +10,7 @@ import { Problem, useTask } from '../../ui/task.js';
 /** The task that downloads a snapshot of this member. The file is offered only when it is complete. */
 export function Snapshot({ mayBeStale }: { readonly mayBeStale: boolean }): JSX.Element {
   const { gateway, settings } = useSession();
-  const task = useTask();
+  const task = useTask([mayBeStale]);
   const [status, setStatus] = useState<string>();
   const running = useRef(new AbortController());
   useEffect(() => () => running.current.abort(), []);

@@ -106,7 +106,7 @@ function MemberClients({ member }: { readonly member: ClientsReport['members'][n
       {ownCount > 0 && <Check label={t('clients.own', { count: ownCount })} isOn={showsOwn} onChange={setShowsOwn} />}
       {page.length > 0 && (
         <Scroller label={t('clients.member', { name })}>
-          <table class="log">
+          <table class="log clients">
             <thead>
               <tr>
                 {(['address', 'user', 'agent', 'connected', 'requests', 'bytes', 'watches', 'leases'] as const).map(

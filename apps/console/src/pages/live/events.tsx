@@ -1,9 +1,10 @@
 import { containsSecret, endOfPrefix, fromBytes, isSecretName, parseKey, showKey } from '@kontiki/transfer';
+import { signal } from '@preact/signals';
 import type { JSX } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import { Code, GatewayError } from '../../api/gateway.js';
 import { t, timeText } from '../../i18n/index.js';
-import { formatRoute } from '../../session/route.js';
+import { formatRoute, type Route } from '../../session/route.js';
 import { useSession } from '../../session/session.js';
 import { Concealed } from '../../ui/concealed.js';
 import { Filter } from '../../ui/filter.js';
@@ -21,6 +22,13 @@ const MAX_VALUE = 120;
 
 /** The log outlives its page, so that a look at a key or a new login loses neither the list nor what happens meanwhile. */
 let kept: { readonly id: string; readonly log: EventLog } | undefined;
+
+const paused = signal<{ readonly user: string; readonly filter: Route['params'] }>();
+
+/** The parameters of a user's paused list, or none. A link to the events needs them, as another prefix begins a new list. */
+export function pausedFilterOf(user: string): Route['params'] {
+  return paused.value?.user === user ? paused.value.filter : {};
+}
 
 /** Events as they come. */
 export function Events(): JSX.Element {
@@ -65,6 +73,9 @@ export function Events(): JSX.Element {
   const events = text === '' ? log.events.value : log.events.value.filter((event) => containsText(event, text));
   const [page, pager] = usePages(events);
   const isPaused = log.isPaused.value;
+  useLayoutEffect(() => {
+    paused.value = isPaused ? { user: session.user.peek(), filter: { prefix, find: text } } : undefined;
+  }, [isPaused, prefix, text]);
   return (
     <section class="card">
       <div class="bar events">

@@ -6,7 +6,7 @@ import { language, t } from '../../../i18n/index.js';
 import { EDITOR_PHRASES } from '../../../i18n/zh/editor.js';
 import { useSession } from '../../../session/session.js';
 import { Problem, useTask } from '../../../ui/task.js';
-import { type Draft, draftAs, drafts } from '../../../values/drafts.js';
+import { type Draft, draftAs, drafts, sidesOf } from '../../../values/drafts.js';
 import { editableText, type Format, jsonProblem, parseValue } from '../../../values/formats.js';
 import { lineEndOf } from '../../../values/line-ends.js';
 import { runJob } from '../../../worker/run-job.js';
@@ -25,6 +25,8 @@ interface ValueEditorProps {
   readonly format: Format;
   /** Of a new key, in seconds, as it was typed. Default: it does not end. */
   readonly ttl?: string;
+  /** The text is now a change of another client's value. The editor must get this key and this format. */
+  readonly onMerged?: (kv: KeyValue, format: Format) => void;
   readonly onSaved: () => void;
   readonly onCancel: () => void;
 }
@@ -36,18 +38,19 @@ export function ValueEditor({
   isNew = false,
   format,
   ttl = '',
+  onMerged,
   onSaved,
   onCancel,
 }: ValueEditorProps): JSX.Element {
   const { keys } = useSession();
   const put = usePut();
-  const task = useTask();
   const id = isNew ? '' : name;
   const draft = drafts.get(id);
   const [base, setBase] = useState(draft === undefined ? kv : draft.base);
   const [text, setText] = useState(
     () => (draft && draftAs(draft, format)) ?? (kv === undefined ? '' : editableText(kv.value, format)),
   );
+  const task = useTask([name, ttl, text]);
   /** Replaced texts get a new editor. */
   const [edition, setEdition] = useState(0);
   const [theirs, setTheirs] = useState<KeyValue>();
@@ -117,10 +120,7 @@ export function ValueEditor({
     end(onCancel);
   };
   const isJson = useMemo(() => format === 'json' && jsonProblem(text) === undefined, [format, text]);
-  const sides = useMemo(
-    () => theirs && { base: base ? editableText(base.value, format) : '', theirs: editableText(theirs.value, format) },
-    [theirs],
-  );
+  const sides = useMemo(() => theirs && sidesOf({ base, text, format }, theirs.value), [theirs, text]);
 
   return (
     <div class="editor">
@@ -156,13 +156,15 @@ export function ValueEditor({
       {sides !== undefined && (
         <MergeDialog
           {...sides}
-          mine={text}
-          isText={format !== 'hex'}
+          isText={sides.format !== 'hex'}
           onCancel={() => setTheirs(undefined)}
           onMerged={(merged) => {
             setBase(theirs);
             setTheirs(undefined);
-            replace(merged, theirs);
+            // Another format gets another editor, which starts from the draft.
+            if (sides.format === format) replace(merged, theirs);
+            else drafts.set(id, { base: theirs, text: merged, format: sides.format });
+            onMerged?.(theirs!, sides.format);
           }}
         />
       )}

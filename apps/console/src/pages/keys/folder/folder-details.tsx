@@ -35,7 +35,7 @@ const REST_FACTOR = 10;
 export function FolderDetails({ prefix, revision, isReadOnly, changes, onChanged }: FolderDetailsProps): JSX.Element {
   const session = useSession();
   const { keys, router, rights } = session;
-  const exporting = useExport();
+  const exporting = useExport([prefix, revision]);
   const [count, setCount] = useState<number>();
   const [asked, setAsked] = useState<'move' | 'duplicate' | 'upload' | 'export' | 'restore' | 'delete'>();
   const end = endOfPrefix(prefix);

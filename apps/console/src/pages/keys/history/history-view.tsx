@@ -10,7 +10,7 @@ import { DiffView } from '../../../ui/diff-view.js';
 import { Loading } from '../../../ui/loading.js';
 import { Problem, useTask } from '../../../ui/task.js';
 import { RestoreDialog } from '../../actions/restore-dialog.js';
-import { KeyHistory, type Version } from './key-history.js';
+import { KeyHistory, PAGE_VERSIONS, type Version } from './key-history.js';
 import { AuthorsNote, Origin } from './origin.js';
 import { useAuthors } from './use-authors.js';
 
@@ -30,6 +30,7 @@ export function HistoryView({ name, current, isReadOnly }: HistoryViewProps): JS
   /** The revision that is to be restored. */
   const [restored, setRestored] = useState<number>();
   const [history, setHistory] = useState<KeyHistory>();
+  const [maxVersions, setMaxVersions] = useState(PAGE_VERSIONS);
   const [isSynced, setSynced] = useState(false);
   const [selected, setSelected] = useState<number>();
   const [comparison, setComparison] = useState<'before' | 'now'>('before');
@@ -38,16 +39,20 @@ export function HistoryView({ name, current, isReadOnly }: HistoryViewProps): JS
     const closed = new AbortController();
     void reading.read(async (onRecovered) => {
       const { oldest, newest } = await session.readRevisions();
-      const next = new KeyHistory((await keys.get(name, oldest)).kv);
+      const next = new KeyHistory((await keys.get(name, oldest)).kv, maxVersions);
       if (closed.signal.aborted) return;
       onRecovered();
-      setHistory(next);
+      // A longer list replaces the one that is shown only when it has caught up with it.
+      const shown = maxVersions > PAGE_VERSIONS ? (history?.versions.peek()[0]?.revision ?? 0) : 0;
+      if (shown <= oldest) setHistory(next);
       setSynced(oldest >= newest);
-      for await (const events of keys.watch(name, '', oldest + 1, closed.signal, () => setSynced(true)))
+      for await (const events of keys.watch(name, '', oldest + 1, closed.signal, () => setSynced(true))) {
         next.add(events);
+        if (events.at(-1)!.kv.modRevision >= shown) setHistory(next);
+      }
     });
     return () => closed.abort();
-  }, [session, name]);
+  }, [session, name, maxVersions]);
 
   const versions = history?.versions.value ?? [];
   const authors = useAuthors(versions.map(({ revision }) => revision));
@@ -87,7 +92,13 @@ export function HistoryView({ name, current, isReadOnly }: HistoryViewProps): JS
             </button>
           </li>
         ))}
-        {history?.hasMore.value && <li class="muted">{t('history.more')}</li>}
+        {history?.hasMore.value && (
+          <li>
+            <button type="button" class="older" onClick={() => setMaxVersions(versions.length + PAGE_VERSIONS)}>
+              {t('history.more')}
+            </button>
+          </li>
+        )}
       </ol>
       <section class="change">
         <div class="bar">

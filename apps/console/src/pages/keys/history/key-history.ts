@@ -11,16 +11,21 @@ export interface Version {
   readonly isCreation: boolean;
 }
 
-/** Older versions are left out. */
-const MAX_VERSIONS = 200;
+/** So many versions are kept at first, and so many more for each request of the user. */
+export const PAGE_VERSIONS = 200;
 
 /** The versions of one key, newest first. */
 export class KeyHistory {
   readonly #versions = signal<readonly Version[]>([]);
   readonly #hasMore = signal(false);
+  readonly #maxVersions: number;
 
-  /** @param oldest  the key at the oldest available revision, if it existed */
-  constructor(oldest: KeyValue | undefined) {
+  /**
+   * @param oldest  the key at the oldest available revision, if it existed
+   * @param maxVersions  older ones are left out
+   */
+  constructor(oldest: KeyValue | undefined, maxVersions: number = PAGE_VERSIONS) {
+    this.#maxVersions = maxVersions;
     if (oldest !== undefined) this.add([{ type: 'put', kv: oldest }]);
   }
 
@@ -47,7 +52,7 @@ export class KeyHistory {
       );
     if (added.length === 0) return;
     const versions = [...added.reverse(), ...this.#versions.value];
-    this.#hasMore.value ||= versions.length > MAX_VERSIONS;
-    this.#versions.value = versions.slice(0, MAX_VERSIONS);
+    this.#hasMore.value ||= versions.length > this.#maxVersions;
+    this.#versions.value = versions.slice(0, this.#maxVersions);
   }
 }

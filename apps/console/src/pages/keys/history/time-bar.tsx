@@ -12,11 +12,12 @@ const SETTLE_MS = 120;
 /** Chooses the revision at which all keys are shown: from the last compaction until now. */
 export function TimeBar({ revision }: { readonly revision: number | undefined }): JSX.Element {
   const session = useSession();
-  const task = useTask();
+  const reading = useTask();
+  const task = useTask([revision]);
   const bounds = session.revisions.value;
   const [moved, setMoved] = useState<number>();
 
-  const readBounds = (): Promise<void> => task.read(async () => void (await session.readRevisions()));
+  const readBounds = (): Promise<void> => reading.read(async () => void (await session.readRevisions()));
   useEffect(() => void readBounds(), []);
   useEffect(() => {
     if (moved === undefined) return;
@@ -62,7 +63,7 @@ export function TimeBar({ revision }: { readonly revision: number | undefined })
           onInput={(event) => setMoved(Number(event.currentTarget.value))}
         />
       </label>
-      <form onSubmit={goTo}>
+      <form onSubmit={goTo} onInput={task.clearError}>
         <input
           class="go-to"
           required
@@ -77,7 +78,7 @@ export function TimeBar({ revision }: { readonly revision: number | undefined })
           {t('time.back')}
         </button>
       )}
-      <Problem error={task.error} />
+      <Problem error={task.error ?? reading.error} />
     </div>
   );
 }

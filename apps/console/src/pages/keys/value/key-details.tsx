@@ -132,6 +132,10 @@ export function KeyDetails({ name, revision, isReadOnly, onChanged }: KeyDetails
           name={name}
           kv={editing.kv}
           format={edited}
+          onMerged={(theirs, next) => {
+            setEditing({ kv: theirs });
+            setChosen(next);
+          }}
           onSaved={() => setEditing(undefined)}
           onCancel={() => setEditing(undefined)}
         />
