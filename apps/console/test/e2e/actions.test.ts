@@ -216,7 +216,7 @@ describe.skipIf(launchOptions === undefined)('the console does what it has shown
     await web.put('oops/b', 'theirs');
     await web.picture('undo-offer');
     await web.click('Undo…');
-    await see('changed again since, and that are left as they are: 1');
+    await see('changed again since, also under a new name, and that are left as they are: 1');
     await web.picture('undo');
     expect(await web.violations()).toEqual([]);
     await web.confirm('Undo 1');

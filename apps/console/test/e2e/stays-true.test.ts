@@ -169,20 +169,18 @@ describe.skipIf(launchOptions === undefined)('the console drops nothing silently
   });
 
   it('fits long names of clients and of their keys into the page', async () => {
-    const closed = new AbortController();
     const key = btoa('/registry/validatingadmissionpolicybindings/default');
-    await fetch(`${web.url}/v3/watch`, {
+    const watch = await fetch(`${web.url}/v3/watch`, {
       method: 'POST',
       headers: { 'user-agent': 'kube_apiserver/v1.36.0_linux_amd64_kubernetes/0123456789ab' },
       body: JSON.stringify({ create_request: { key } }),
-      signal: closed.signal,
     });
     await web.open('#/live?tab=clients');
     await see('kube_apiserver');
     await web.page.getByLabel('connections of this browser').check();
     await web.picture('clients-long');
     expect(await web.page.locator('.scroll').evaluate((each) => each.scrollWidth - each.clientWidth)).toBe(0);
-    closed.abort();
+    await watch.body!.cancel();
   });
 
   it('lists its own connections only on request', async () => {

@@ -120,24 +120,25 @@ it('each source takes random actions back as the model says, and keeps what othe
         (each, i) => each.key === key && before.slice(0, i).some((first) => first.key === key && first.isDeletedAgain),
       );
     const comesBack = (id: number, n: number): boolean => {
-      const [isThere, isMoved] = [`a/${n}` in model, action === 'move' && source === 'history' && !isTouched(`b/${n}`)];
-      if (id === ending) return false;
+      const [isThere, isMoved] = [`a/${n}` in model, action === 'move' && source === 'history'];
+      if (id === ending || (isMoved && isTouched(`b/${n}`))) return false;
       if (source === 'snapshot')
         return !isThere && id === 0 && !((isTouched(`a/${n}`) && action !== 'overwrite') || isRecreated(`a/${n}`));
       return !isTouched(`a/${n}`) && (id === 0 || isThere || isMoved);
     };
     const back = ids.map(comesBack);
-    const deletesCreated = source === 'backup' || (source === 'history' && back.every(Boolean));
     const found = await keysIn(prefix);
     for (const n of ids.keys()) {
       const [a, b] = [`a/${n}`, `b/${n}`];
+      const deletesCreated = source === 'backup' || (source === 'history' && back[n]);
       const expected = {
         [a]: [back[n] ? initial[a] : model[a]],
         [b]: [deletesCreated && !isTouched(b) ? undefined : model[b]],
       };
       // Whether the undo has seen a concurrent write decides about the keys that depend on that one.
-      if (source === 'history' && during.length > 0) expected[b]!.push(model[b]);
-      if (ids[n] === 1 && during.includes(b)) expected[a]!.push(model[a]);
+      if (source === 'history' && during.includes(a)) expected[b]!.push(model[b]);
+      if ((ids[n] === 1 || (source === 'history' && action === 'move')) && during.includes(b))
+        expected[a]!.push(model[a]);
       for (const key of [a, b])
         expect(during.includes(key) ? [isGone ? undefined : 'theirs@0'] : expected[key], `${key} ${context}`).toContain(
           found[key],
