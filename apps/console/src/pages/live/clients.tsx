@@ -143,14 +143,14 @@ function ClientRow({ client }: { readonly client: ListedClient }): JSX.Element {
   return (
     <tr>
       <td class="id">{addressOf(client)}</td>
-      <td>{[...users].filter(Boolean).map(visible).join(', ')}</td>
-      <td class="id if-wide">
+      <td class="name">{[...users].filter(Boolean).map(visible).join(', ')}</td>
+      <td class="name id if-wide">
         <OneLine text={visible(userAgent)} />
       </td>
       <td class="if-wide">{isClosed ? t('clients.closed') : sinceMs > 0 && timeText(new Date(sinceMs))}</td>
       <td>{recent ? numberText(Math.ceil(perSecond(recent.requests))) : '–'}</td>
       <td class="size">{recent ? sizeText(Math.ceil(perSecond(recent.receivedBytes + recent.sentBytes))) : '–'}</td>
-      <td>
+      <td class="name">
         {watches.map((watch, at) => (
           <Watch key={at} watch={watch} />
         ))}
