@@ -66,6 +66,7 @@ export {
   readImportFile,
 } from './read-file.js';
 export { isRefusal, isServerError } from './refusals.js';
+export { type Permission, Rights } from './rights.js';
 export { containsSecret, isSecretName } from './secrets.js';
 export type {
   KeyChange,

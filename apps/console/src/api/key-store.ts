@@ -1,9 +1,8 @@
-import { endOfPrefix, fromBytes, type Key } from '@kontiki/transfer';
+import { endOfPrefix, fromBytes, type Key, Rights } from '@kontiki/transfer';
 import { type ReadonlySignal, signal } from '@preact/signals';
 import { Code, type Gateway, GatewayError } from './gateway.js';
 import { grantLease, revokeLease } from './leases.js';
 import { decodeRange, type KeyValue, type Range } from './range-response.js';
-import { Rights } from './rights.js';
 import { transact } from './transfer-store.js';
 import { decodeWatch, type KeyEvent, PROGRESS_REQUEST, type WatchBody, watchRequest } from './watch-messages.js';
 

@@ -1,9 +1,8 @@
-import { endOfPrefix } from '@kontiki/transfer';
+import { endOfPrefix, type Permission, Rights } from '@kontiki/transfer';
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Gateway } from './gateway.js';
 import { type Entry, KeyStore } from './key-store.js';
-import { type Permission, Rights } from './rights.js';
 
 const key = fc.string({ unit: fc.constantFrom('a', 'b', '/', '\xff'), minLength: 1, maxLength: 4 });
 const permission = fc

@@ -1,10 +1,16 @@
-import { fromBytes, type ReadKeysOptions, type Store, type StoredKey, type Transaction } from '@kontiki/transfer';
+import {
+  fromBytes,
+  type ReadKeysOptions,
+  type Rights,
+  type Store,
+  type StoredKey,
+  type Transaction,
+} from '@kontiki/transfer';
 import type { Gateway } from './gateway.js';
 import { leaseIdOf } from './leases.js';
 import { fieldsOf } from './protobuf.js';
 import { readQuotas } from './quotas.js';
 import { decodeRange, type KeyValue } from './range-response.js';
-import type { Rights } from './rights.js';
 import { decodeWatch, PROGRESS_REQUEST, type WatchBody, watchRequest } from './watch-messages.js';
 
 interface StatusBody {
@@ -45,12 +51,7 @@ export function transferStore(gateway: Gateway, rights: Rights, serializable = f
         maxTxnOps: limit('max-txn-ops'),
         freeBytes: Number(dbSizeQuota) > 0 ? Number(dbSizeQuota) - Number(dbSizeInUse ?? 0) : undefined,
         prefixQuotas: await readQuotas(gateway, timeout()).catch(() => []),
-        isRestricted: !rights.isRoot,
-        ...(!rights.isRoot && {
-          mayRead: (key) => rights.canRead(key),
-          mayWrite: (key) => rights.canWrite(key),
-          readable: rights.readable,
-        }),
+        ...rights.limits,
       };
     },
     async range(from, end, options) {

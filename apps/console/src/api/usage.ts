@@ -1,6 +1,5 @@
-import { endOfPrefix, type Key } from '@kontiki/transfer';
+import { endOfPrefix, type Key, type Rights } from '@kontiki/transfer';
 import type { Gateway } from './gateway.js';
-import type { Rights } from './rights.js';
 
 /** Some versions of keys. */
 export interface Amount {

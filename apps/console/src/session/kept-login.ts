@@ -1,4 +1,4 @@
-import type { Permission } from '../api/rights.js';
+import type { Permission } from '@kontiki/transfer';
 
 export interface Login {
   readonly user: string;

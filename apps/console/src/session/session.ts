@@ -1,11 +1,12 @@
 import type { Key, Revisions, Store } from '@kontiki/transfer';
+import { Rights } from '@kontiki/transfer';
 import { type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import { Code, Gateway, type GatewayError } from '../api/gateway.js';
 import { KeyStore } from '../api/key-store.js';
 import { LeaseDeadlines } from '../api/leases.js';
-import { Rights, readRights } from '../api/rights.js';
+import { readRights } from '../api/rights.js';
 import { transferStore } from '../api/transfer-store.js';
 import { drafts } from '../values/drafts.js';
 import { Actions } from './actions.js';

@@ -7,13 +7,13 @@ import {
   type ImportFile,
   type Key,
   type ReadOptions,
+  Rights,
   readImportFile,
   type Selected,
   selectedStore,
   toBytes,
 } from '@kontiki/transfer';
 import { Gateway } from '../api/gateway.js';
-import { Rights } from '../api/rights.js';
 import { transferStore } from '../api/transfer-store.js';
 import { diffPages } from '../values/differences.js';
 import { bytesOfFile } from '../values/file-bytes.js';

@@ -248,16 +248,33 @@ it('history advises no revision if a compaction overtakes its list', async () =>
   expect(stdout.trim().split('\n').at(-1)).toContain(`begins at revision ${last}`);
 });
 
-it('a limited user names a prefix, and deletes no key whose other half is out of sight', async () => {
-  await write(put('other/moved', 'v'), put('own/deleted', 'v'));
+it('a limited user moves keys back between her folders, and is told where copies remain', async () => {
+  await write(put('other/moved', 'v'), put('own/deleted', 'w'), put('own/x', 'x'), put('own/y', 'y'));
   const revision = await write(del('other/moved'), put('own/moved', 'v'), del('own/deleted'));
+  const [inside, outwards] = [
+    await write(del('own/x'), put('ours/x', 'x')),
+    await write(del('own/y'), put('other/y', 'y')),
+  ];
   for (const line of [
     ...['role add a', 'role grant-permission a --prefix readwrite own/', 'user add a:pw', 'user grant-role a a'],
-    ...['user add root:pw', 'auth enable'],
+    ...['role grant-permission a --prefix readwrite ours/', 'user add root:pw', 'auth enable'],
   ])
     await ctl(line);
-  const undo = `--user a:pw kv undo ${revision} --apply`;
-  expect(await ctl(undo)).toMatchObject({ code: 1, stderr: expect.stringContaining('--prefix') });
-  expect(await ctl(`${undo} --prefix own/`)).toMatchObject({ code: 0, stdout: expect.stringContaining('Not deleted') });
-  expect((await ctl('--user a:pw get own/ --prefix --keys-only')).stdout).toBe('own/deleted\n\nown/moved\n\n');
+  const undo = async (words: string | number) => {
+    const { code, stdout, stderr } = await ctl(`--user a:pw kv undo ${words} --apply`);
+    expect([code, stderr]).toEqual([0, '']);
+    return stdout;
+  };
+  expect(await undo(`${revision} --prefix own/`)).toContain('Not deleted');
+  expect(await undo(revision)).toMatch(/covers only the keys that your user.*Kept.*\n {2}own\/moved/s);
+  expect(await undo(inside)).not.toContain('copies remain');
+  expect(await undo(outwards)).toMatch(/copies remain.*\n {2}own\/y/);
+  const { stdout } = await ctl('--user root:pw get o --prefix --keys-only');
+  expect(stdout.split('\n').filter((key) => /^(own|ours|other)\//.test(key))).toEqual([
+    'other/y',
+    'own/deleted',
+    'own/moved',
+    'own/x',
+    'own/y',
+  ]);
 });

@@ -1,6 +1,7 @@
+import type { Permission } from '@kontiki/transfer';
 import type { Gateway } from '../../api/gateway.js';
 import { isQuotaRole } from '../../api/quotas.js';
-import { type Permission, readPermissions } from '../../api/rights.js';
+import { readPermissions } from '../../api/rights.js';
 import { type Role, type User, withHeld } from './permissions.js';
 
 export interface AccessState {

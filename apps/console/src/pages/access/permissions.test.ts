@@ -1,7 +1,6 @@
-import { endOfPrefix } from '@kontiki/transfer';
+import { endOfPrefix, type Permission } from '@kontiki/transfer';
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import type { Permission } from '../../api/rights.js';
 import { covers, explainAccess, scopeOf } from './permissions.js';
 
 const permission = (key: string, end = '', canWrite = false): Permission => ({ canRead: true, canWrite, key, end });

@@ -1,5 +1,5 @@
-import { endOfPrefix, type Key } from '@kontiki/transfer';
-import { type Permission, ROOT } from '../../api/rights.js';
+import { endOfPrefix, type Key, type Permission } from '@kontiki/transfer';
+import { ROOT } from '../../api/rights.js';
 
 export interface Role {
   readonly name: string;

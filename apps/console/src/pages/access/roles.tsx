@@ -1,7 +1,6 @@
-import { endOfPrefix, parseKey, showKey } from '@kontiki/transfer';
+import { endOfPrefix, type Permission, parseKey, showKey } from '@kontiki/transfer';
 import type { JSX } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Permission } from '../../api/rights.js';
 import { t } from '../../i18n/index.js';
 import { useSession } from '../../session/session.js';
 import { Choice } from '../../ui/choice.js';

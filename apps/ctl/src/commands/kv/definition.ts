@@ -33,8 +33,8 @@ const UNDO_DESCRIPTION = `
 Reverts the keys that a revision has created, changed or deleted, in all folders. "history" lists the revisions. Keys that
 anybody has touched since are left as they are, and listed. Without --apply, the command only prints its plan.
 
-A key keeps a value that the revision has moved there unless its old name comes back. With --prefix, which a user who may
-not read all keys needs, a move from outside is not seen, and no key is deleted. Leases are treated as in "kv restore".
+A moved key goes back in one step, or stays if one of its names was touched. For a user who may not read all keys, the
+undo covers those that she may read and write. With --prefix, no key is deleted. Leases are treated as in "kv restore".
 A compacted revision is read from the backup. Repeating the command resumes an interrupted undo.
 `;
 

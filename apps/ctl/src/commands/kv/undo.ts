@@ -1,7 +1,8 @@
 import { toLatin1 } from '@kontiki/std';
-import { planUndo, readWrites, TransferError } from '@kontiki/transfer';
+import { type KeyRange, planUndo, readWrites, type Store, TransferError } from '@kontiki/transfer';
 import type { Run } from '../../command-line/command.js';
 import { toBytes } from '../../formats/text.js';
+import { readOwnRights } from '../../keys/own-rights.js';
 import { badArguments } from '../../process/exit.js';
 import { failedWith } from '../../session/error-kinds.js';
 import { JoinedBackup } from '../backup/joined-backup.js';
@@ -16,7 +17,18 @@ export const undo: Run = async (invocation) => {
   const revision = Number(args[0]);
   const folder = toLatin1(toBytes(flags.text('prefix')));
   await withSession(invocation, async (connected) => {
-    const store = connectedStore(connected, flags);
+    const cluster = connectedStore(connected, flags);
+    const store: Store = {
+      ...cluster,
+      async limits() {
+        const limits = await cluster.limits();
+        if (!limits.isRestricted) return limits;
+        return {
+          ...limits,
+          ...(await readOwnRights(connected.session, flags.text('cert'), connected.limited))?.limits,
+        };
+      },
+    };
     await using backup = new JoinedBackup(invocation, store);
     const { history } = backup;
     await carryOut(invocation, store, {
@@ -25,8 +37,10 @@ export const undo: Run = async (invocation) => {
       onConflict: 'skip',
       async plan(options) {
         const writes = await readWrites(history.storeFor([]), revision, { folder, isFolderOnly: true });
-        if (writes.length === 0)
-          host.stdout.write(`Revision ${revision} has changed no key${folder === '' ? '' : ' with this prefix'}\n`);
+        const isLimited = folder === '' && (await store.limits()).readable?.some(isAll) === false;
+        const which = folder !== '' ? ' with this prefix' : isLimited ? ' that your user may read and write' : '';
+        if (writes.length === 0) host.stdout.write(`Revision ${revision} has changed no key${which}\n`);
+        else if (isLimited) host.stdout.write(`This undo covers only the keys${which}\n`);
         const past = history.storeFor(writes.map(({ target }) => target));
         return planUndo(past, { writes, ...leaseChoicesOf(flags) }, options);
       },
@@ -38,7 +52,7 @@ export const undo: Run = async (invocation) => {
           ? '. With --prefix, name keys that your user may read and write'
           : '';
       },
-      notesOn: ({ changedSince, kept }) => [
+      notesOn: ({ changedSince, kept, copied }) => [
         ...keyList(`Left as they are, because they were touched after revision ${revision}`, changedSince),
         ...keyList(
           folder === ''
@@ -46,7 +60,12 @@ export const undo: Run = async (invocation) => {
             : 'Not deleted with --prefix, because they may hold the value of a key outside it',
           kept,
         ),
+        ...keyList(`If revision ${revision} has moved these keys, copies remain under their new names`, copied),
       ],
     });
   });
 };
+
+function isAll({ from, end }: KeyRange): boolean {
+  return from === '\0' && end === '\0';
+}

@@ -1,5 +1,4 @@
-import { endOfPrefix, type Key } from '@kontiki/transfer';
-import type { Rights } from '../../../api/rights.js';
+import { endOfPrefix, type Key, type Rights } from '@kontiki/transfer';
 import { t } from '../../../i18n/index.js';
 import { keyLabel } from '../../../values/key-label.js';
 
