@@ -149,3 +149,21 @@ it('an undo of a move takes back exactly the untouched keys, for each user who m
     { numRuns: 1000 },
   );
 });
+
+it('an undo of a chain of moves loses only the values that others have overwritten', async () => {
+  const chain = fc.record({ names: fc.shuffledSubarray([...'abcdef'], { minLength: 2 }), touched: fc.nat(5) });
+  await fc.assert(
+    fc.property(chain, async ({ names, touched }) => {
+      const old = names.slice(0, -1);
+      const memory = new MemoryStore().put(old.map((name) => [name, `of ${name}`]));
+      const puts = old.map((name, i) => ({ type: 'put', key: names[i + 1]!, value: `of ${name}`, lease: '' }) as const);
+      const revision = memory.commit({ conditions: [], operations: [{ type: 'delete', key: names[0]! }, ...puts] })!;
+      if (touched < names.length) memory.put([[names[touched]!, 'theirs']]);
+      const writes = await readWrites(memory, revision);
+      await runPlan(memory, await planUndo(memory, { writes, recreatesLeased: false, dropsEndedLeases: false }));
+      // They have overwritten a key as it is now, and as it would be without the move.
+      const safe = old.filter((_, i) => touched !== i + 1 && (touched !== i || i === 0));
+      expect([...memory.content.values()]).toEqual(expect.arrayContaining(safe.map((name) => `of ${name}`)));
+    }),
+  );
+});

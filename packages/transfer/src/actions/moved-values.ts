@@ -100,6 +100,7 @@ export function moveBack(all: readonly Change[], states: States): MovesBack {
     if (needs === undefined) kept.add(change.key);
     else steps.set(change.key, needs.length === 0 ? change : { ...change, needs });
   }
+  keepHolders(steps, kept, states);
   const changes = [...steps.values()];
   for (const [oldName, key] of newNames) {
     const [put, change] = [steps.get(oldName), steps.get(key)];
@@ -111,6 +112,22 @@ export function moveBack(all: readonly Change[], states: States): MovesBack {
     if (source.isRemoved) steps.delete(key);
   }
   return { changes, steps: [...steps.values()], kept: [...kept], copied: findCopied(changes, newNames, states) };
+}
+
+/** A key that is kept does not get its earlier value back. So in a chain of moves, the key that has got it stays too. */
+function keepHolders(steps: Map<Key, Change>, kept: Set<Key>, { written, present }: States): void {
+  if (kept.size === 0) return;
+  const holders = groupBy([...steps.values()].filter(isStep), ({ key }) => present.get(key)?.value);
+  // The loop also visits the keys that it adds.
+  for (const key of kept) {
+    const { before } = written.get(key)!;
+    if (before === undefined) continue;
+    for (const holder of holders.get(before.value) ?? []) {
+      steps.delete(holder.key);
+      kept.add(holder.key);
+    }
+    holders.delete(before.value);
+  }
 }
 
 function findCopied(changes: readonly Change[], newNames: ReadonlyMap<Key, Key>, { written, present }: States): Key[] {
