@@ -146,3 +146,8 @@ export function describeRanges(ranges: readonly RevisionRange[], namesChains: bo
 export function hasSeveralChains(items: readonly { readonly chain: number }[]): boolean {
   return items.some(({ chain }) => chain !== items[0]!.chain);
 }
+
+/** From where on a window has the keys. That is before its first poll if its snapshot has a history. */
+export function keysSinceOf({ fulls, first }: RecoveryWindow): Pick<Poll, 'revision' | 'timeMs'> {
+  return fulls[0]!.keysSince ?? first;
+}

@@ -1,4 +1,5 @@
 import { type Diagnosis, type Finding, isStandingAdvice, UNFINISHED_REPLACEMENT } from '@kontiki/diagnosis';
+import { formatDuration } from '@kontiki/std';
 import { formatTime } from '../backup/format-time.js';
 import type { BackupReach, Moment } from '../doctor/backup-reach.js';
 import { forCell } from '../formats/text.js';
@@ -34,7 +35,7 @@ export function diagnosisLines(diagnosis: Diagnosis, backup?: BackupReach): read
     ...(unchecked.length === 0 ? [] : ['Not checked:', ...unchecked.map((text) => `  - ${text}`), '']),
     ...backupLines(backup),
     ...(settingDifferences.length === 0 ? [] : ['Some settings differ between members: see the list above.']),
-    closingLine(diagnosis),
+    closingLine(diagnosis, backup),
   ].map(forCell);
 }
 
@@ -47,7 +48,9 @@ function backupLines(reach: BackupReach | undefined): readonly string[] {
     ];
   const text = ({ revision, timeMs }: Moment): string => `revision ${revision} (${formatTime(timeMs)})`;
   return [
-    `The backup ${reach.location} reaches from ${text(reach.first)} to ${text(reach.last)}.`,
+    `The backup ${reach.location} reaches from ${text(reach.first)} to ${text(reach.last)}, ${formatDuration(Math.round(reach.ageMs / 1000) * 1000)} ago.`,
+    ...(reach.isOld ? ['It is out of date. On its machine, run `systemctl status kontiki-backup`.'] : []),
+    ...(reach.hasEarlier ? ['It has earlier revisions before a gap or a restore: see `kontikictl backup list`.'] : []),
     ...(reach.damage.length === 0 ? [] : [`It is damaged: ${reach.damage[0]}. Run \`kontikictl backup verify\`.`]),
   ];
 }
@@ -72,7 +75,7 @@ function headingOf({ severity, summary, rule }: Finding): string {
 }
 
 /** Counts faults and unsafe settings apart. Both cause the exit code 1. */
-function closingLine({ findings, unchecked, warnings }: Diagnosis): string {
+function closingLine({ findings, unchecked, warnings }: Diagnosis, backup?: BackupReach): string {
   const urgent = findings.filter(({ severity }) => severity !== 'advice');
   const unsafe = urgent.filter(isStandingAdvice).length;
   const faults = urgent.length - unsafe;
@@ -82,6 +85,8 @@ function closingLine({ findings, unchecked, warnings }: Diagnosis): string {
   if (warnings.some(({ state }) => state === 'current'))
     return `Members warn of a problem: see the lines marked UNRESOLVED.${advice}`;
   if (findings.some(({ rule }) => rule === 'ca-replacement')) return `${UNFINISHED_REPLACEMENT}${advice}`;
+  if (backup !== undefined && 'isOld' in backup && (backup.isOld || backup.damage.length > 0))
+    return `The members have no faults, but the backup needs attention.${advice}`;
   const scope = unchecked.length === 0 ? '' : ' in what could be checked';
   return `No ${unsafe === 0 ? 'problems' : 'faults'} found${scope}.${advice}`;
 }

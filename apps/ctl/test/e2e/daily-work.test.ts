@@ -398,7 +398,7 @@ describe('history and kv restore', () => {
     expect([old, end]).toEqual(['PUT     kept  "old"', expect.stringContaining(`begins at revision ${compacted}`)]);
     expect(await ctl(`kv restore kept --rev ${compacted - 1}`)).toMatchObject({
       code: 1,
-      stderr: expect.stringMatching(`compacted.*begins at revision ${compacted}\n.*--snapshot.*--into-cluster`),
+      stderr: expect.stringMatching(`compacted.*begins at revision ${compacted}\n.*--from.*--snapshot`),
     });
     await ctl(`kv restore kept --apply ${/--rev \d+/.exec(remedy!)![0]}`);
     expect(await stored('kept')).toBe('old');

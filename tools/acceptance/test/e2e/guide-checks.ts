@@ -36,7 +36,12 @@ ssh 10.0.0.9 systemctl show --property ActiveState kontiki-backup | grep -x Acti
 kontikictl cluster deploy | grep "Nothing to do"`,
     '<!-- continues undo-a-change.md': UPDATE_BACKUP,
     'Name a revision, a time': UPDATE_BACKUP,
-    'If an address is new': RESTORE_AGAIN,
+    'If an address is new': `${UPDATE_BACKUP}
+{ kontikictl kv undo 5 2>&1 || true; } | grep -F 'backup restore --into-cluster --prefix PREFIX --at REVISION'
+kontikictl history --prefix app/ 2>&1 | grep -F 'backup log --prefix PREFIX'
+kontikictl backup log --prefix app/ | grep 'DELETE  app/size'
+kontikictl backup restore --into-cluster --prefix app/ --at 6 | grep 'create  app/order'
+${RESTORE_AGAIN}`,
     '### Why revisions jump': 'test -z "$(grep -rl AGE-SECRET-KEY ../machines)"',
   },
   'undo-a-change.md': {

@@ -1,17 +1,16 @@
 import type { Invocation } from '../../command-line/command.js';
 import { openProgress } from '../../process/progress.js';
-import { BackupReader } from '../read/backup-reader.js';
+import { BackupReader, type ReaderOptions } from '../read/backup-reader.js';
 import { openPoint, type PointOptions, type RestorePoint } from '../read/restore-point.js';
-import { chainOf, openBackup, pointOf } from './open.js';
+import { chainOf, pointOf } from './open.js';
 
 /** Reads the files of the point that the flags name. */
 export async function fetchPoint(
   { flags, host }: Invocation,
   { usersFrom, onPlan }: Pick<PointOptions, 'usersFrom' | 'onPlan'>,
-  scratch?: readonly string[],
+  backup: ReaderOptions,
 ): Promise<RestorePoint> {
   const point = pointOf(flags, 'at');
-  const backup = await openBackup(flags, scratch);
   const bar = await openProgress(host, 'read');
   let [doneBytes, totalBytes] = [0, 0];
   const onRead = (bytes: number): void => {

@@ -12,7 +12,7 @@ import { BackupError, isDamage } from '../errors.js';
 import { readSegment } from '../format/changes-file.js';
 import type { FullSnapshot, Segment } from '../format/index-record.js';
 import { describeBreak, findBreaks } from '../histories.js';
-import { findRecoveryWindows, type RecoveryWindow } from '../restorable.js';
+import { findRecoveryWindows, keysSinceOf, type RecoveryWindow } from '../restorable.js';
 import { type Extent, Scratch } from '../storage/scratch.js';
 import { type BackupReader, withDamage } from './backup-reader.js';
 import { timesOf } from './change-log.js';
@@ -30,6 +30,8 @@ export class BackupArchive implements Archive, AsyncDisposable {
   readonly span: RevisionSpan;
   /** Why it reaches no further back, if the backup has earlier files. */
   readonly obstacles: readonly string[];
+  /** Whether the backup also has revisions that do not lead to these. */
+  readonly hasEarlier: boolean;
   readonly #reader: BackupReader;
   readonly #scratch: Scratch;
   readonly #segments: Map<string, Extent> = new Map();
@@ -41,7 +43,8 @@ export class BackupArchive implements Archive, AsyncDisposable {
     this.#reader = reader;
     this.#window = window;
     this.#scratch = scratch;
-    this.span = { first: startOf(window), last: window.last.revision };
+    this.span = { first: keysSinceOf(window).revision, last: window.last.revision };
+    this.hasEarlier = findRecoveryWindows(catalog).length > 1;
     this.obstacles = [...findBreaks(catalog).slice(-1).map(describeBreak), ...catalog.damage.values()];
   }
 
@@ -137,17 +140,15 @@ export class BackupArchive implements Archive, AsyncDisposable {
         this.#damage.set(error.file, error.message);
         const window = findRecoveryWindows(withDamage(await readCatalog(this.#reader.options), this.#damage)).find(
           (each) =>
-            each.chain === this.#window.chain && startOf(each) <= revision && each.last.revision >= this.span.last,
+            each.chain === this.#window.chain &&
+            keysSinceOf(each).revision <= revision &&
+            each.last.revision >= this.span.last,
         );
         if (window === undefined) throw error;
         this.#window = window;
       }
     }
   }
-}
-
-function startOf({ fulls, first }: RecoveryWindow): number {
-  return (fulls[0]!.keysSince ?? first).revision;
 }
 
 async function* snapshotEvents(snapshot: SnapshotReader, after: number): AsyncGenerator<Events, void, undefined> {

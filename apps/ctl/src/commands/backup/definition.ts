@@ -7,7 +7,7 @@ import { newMemberFlags } from '../offline/definition.js';
 import { SHOW_SECRETS } from '../show-secrets.js';
 import { SOURCE_FLAGS } from './source-flags.js';
 
-/** For a command that changes a backup, or writes what it has. It never takes that of a folder by itself. */
+/** For a command that changes a backup. It never takes that of a folder by itself. */
 const FROM: readonly Flag[] = [
   { name: 'from', type: 'string', isRequired: true, usage: 'backup location: a directory, or s3://bucket/prefix' },
   ...s3Flags,
@@ -152,10 +152,11 @@ By default, the revision is raised above all that the backup has seen, and all h
 clients restart their watches and reload their caches. Use --bump-revision=0 to keep the original revisions and history.
 
 With --into-cluster, it restores keys into the running cluster instead. The first run is a dry run that prints the
-differences. Repeat it with the printed flags to write them. Keys that have changed since the dry run are skipped.`,
+differences. Repeat it with the printed flags to write them. Keys that have changed since the dry run are skipped.
+Only with --into-cluster is the cluster folder's backup the default of --from.`,
       examples: RESTORE_EXAMPLES,
       flags: [
-        ...FROM,
+        ...SOURCE_FLAGS,
         IDENTITY_FILE,
         CHAIN,
         {

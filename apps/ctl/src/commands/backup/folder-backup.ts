@@ -37,7 +37,7 @@ export async function openFolderBackup(
   if (flags.find('identity-file') && folder.has(BACKUP_KEY_FILE)) flags.setDefault('identity-file', keyFile);
   const opened = { scratch: scratchOf(flags), decryptor: await openDecryptor(flags), openedMs };
   if (needsKey && opened.decryptor === undefined)
-    throw new BackupError('KEY', `its secret key is not at ${keyFile}: name it with --identity-file`);
+    throw new BackupError('KEY', `the backup's secret key is not at ${keyFile}: name it with --identity-file`);
   if (isBucket(backup.to))
     return { ...opened, storage: await openFolderBucket(flags, backup, signal), [Symbol.asyncDispose]: async () => {} };
 

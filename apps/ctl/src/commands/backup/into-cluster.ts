@@ -15,6 +15,7 @@ import { badArguments, Exit, ExitCode } from '../../process/exit.js';
 import { openProgress } from '../../process/progress.js';
 import { failedWith } from '../../session/error-kinds.js';
 import { withSession } from '../with-session.js';
+import { openRequiredBackup } from './chosen-backup.js';
 import { selectorsOf } from './flag-values.js';
 
 /** For a lease of format 1 that had ended before its TTL could be asked for. */
@@ -43,12 +44,17 @@ export async function restoreIntoCluster(invocation: Invocation): Promise<void> 
   await withSession(invocation, async ({ session, limited }) => {
     // Users are not put back, so it does not matter which they were.
     let notes: readonly string[] = [];
-    await using point = await fetchPoint(invocation, {
-      usersFrom: 'after',
-      onPlan: (position) => {
-        ({ notes } = position);
+    await using backup = await openRequiredBackup(invocation, { needsKey: true });
+    await using point = await fetchPoint(
+      invocation,
+      {
+        usersFrom: 'after',
+        onPlan: (position) => {
+          ({ notes } = position);
+        },
       },
-    });
+      backup,
+    );
     const store = storeOf(session, { limited, maxRequestBytes: flags.number('max-request-bytes') });
     const { header } = await session.call(
       rpc.KVDefinition.methods.range,

@@ -9,12 +9,8 @@ import { Exit, ExitCode } from '../../process/exit.js';
 /** Errors of the modules that are loaded only if a backup is read. */
 const BACKUP_ERRORS: ReadonlySet<string> = new Set(['BackupError', 'OfflineError', 'UnreachableError']);
 const REMEDIES = {
-  gap:
-    'If its service runs, repeat the command. Otherwise the changes in between are lost, and only ' +
-    '"backup restore --into-cluster" can reset keys to their state in the backup',
-  different:
-    'It is that of another cluster, or from before a restore. Name the right one with --from, or reset keys to their ' +
-    'state in this one with "backup restore --into-cluster"',
+  gap: 'If its service runs, repeat the command. Otherwise the changes in between are lost',
+  different: 'It is that of another cluster, or from before a restore. If there is another one, name it with --from',
 } as const;
 
 export class JoinedBackup implements AsyncDisposable {
@@ -24,12 +20,16 @@ export class JoinedBackup implements AsyncDisposable {
   readonly #store: Store;
   readonly #invocation: Invocation;
   readonly #opened: AsyncDisposableStack = new AsyncDisposableStack();
+  readonly #givenFlags: readonly string[];
   #archive: BackupArchive | undefined;
   #name = 'the backup';
 
   constructor(invocation: Invocation, store: Store) {
     this.#invocation = invocation;
     this.#store = store;
+    this.#givenFlags = ['from', 'identity-file', 'ssh-user']
+      .filter((name) => invocation.flags.isSet(name))
+      .map((name) => `--${name}`);
     this.history = new JoinedHistory(store, () => this.#open());
   }
 
@@ -38,11 +38,30 @@ export class JoinedBackup implements AsyncDisposable {
     return this.#archive !== undefined;
   }
 
+  /** Whether it has revisions before a gap or a restore, which cannot be joined. */
+  get hasEarlier(): boolean {
+    return this.#archive?.hasEarlier ?? false;
+  }
+
+  /** What is left to do with revisions that cannot be joined. */
+  get #resetText(): string {
+    const { host } = this.#invocation;
+    const command = (words: string): string => `"${host.name} backup ${words}"`;
+    return (
+      `${command('log --prefix PREFIX')} lists what the backup has, and ` +
+      `${command('restore --into-cluster --prefix PREFIX --at REVISION')} resets keys to it, which also reverts their later changes` +
+      (this.#givenFlags.length === 0 ? '' : `. Give them the same ${this.#givenFlags.join(' and ')}`)
+    );
+  }
+
   /** Follows the message that a revision is compacted: why the backup does not help, or how to name one. */
   get limitText(): string {
     if (this.#archive === undefined) return 'To read compacted revisions from a backup, name it with --from';
     const { span, obstacles } = this.#archive;
-    return [`In ${this.#name}, the history begins at revision ${span.first}`, ...obstacles.slice(0, 3)].join('; ');
+    const text = [`In ${this.#name}, the history begins at revision ${span.first}`, ...obstacles.slice(0, 3)].join(
+      '; ',
+    );
+    return this.hasEarlier ? `${text}. ${this.#resetText}` : text;
   }
 
   /** The history, which begins with that of the cluster if the backup cannot be used. */
@@ -71,7 +90,7 @@ export class JoinedBackup implements AsyncDisposable {
     if (error instanceof JoinError) {
       const problem = error.reason === 'gap' ? 'does not reach' : 'does not fit';
       const damage = this.#archive!.obstacles.slice(0, 3).map((reason) => `; ${reason}`);
-      return `${this.#name} ${problem} the history of the cluster: ${error.message}${damage.join('')}. ${REMEDIES[error.reason]}`;
+      return `${this.#name} ${problem} the history of the cluster: ${error.message}${damage.join('')}. ${REMEDIES[error.reason]}. ${this.#resetText}`;
     }
     const isOfBackup = error instanceof Error && BACKUP_ERRORS.has(error.name);
     return isOfBackup ? `${this.#name} cannot be read: ${error.message}` : undefined;

@@ -1,7 +1,7 @@
 import { restoreSnapshot } from '@kontiki/datadir/offline';
 import { formatTime } from '../../backup/format-time.js';
 import { fetchPoint } from '../../backup/locations/fetch-point.js';
-import { besideDataDirectory, isFile, pointOf } from '../../backup/locations/open.js';
+import { besideDataDirectory, isFile, openBackup, pointOf } from '../../backup/locations/open.js';
 import type { Position } from '../../backup/read/find-point.js';
 import { formatExactPoint, isRelativePoint } from '../../backup/read/point.js';
 import { defaultBump } from '../../backup/read/revision-bump.js';
@@ -16,7 +16,16 @@ import { namesSeveralMembers, newMemberOptions } from '../offline/snapshot.js';
 import { withReasons } from './exit-with.js';
 
 const DIRECTORY_FLAGS = [...newMemberFlags.map(({ name }) => name), 'bump-revision', 'mark-compacted', 'users-from'];
-const CLUSTER_FLAGS = ['prefix', 'exact-key', 'apply', 'plan', 'ended-leases', 'recreate-leased', 'show-secrets'];
+const CLUSTER_FLAGS = [
+  'prefix',
+  'exact-key',
+  'apply',
+  'plan',
+  'ended-leases',
+  'recreate-leased',
+  'show-secrets',
+  'ssh-user',
+];
 
 export const restore: Run = withReasons(async (invocation) => {
   const { flags } = invocation;
@@ -36,6 +45,7 @@ export const restore: Run = withReasons(async (invocation) => {
 
 async function restoreDirectory(invocation: Invocation): Promise<void> {
   const { flags, host } = invocation;
+  if (!flags.isSet('from')) throw badArguments('name the backup with --from');
   checkBumpFlags(flags);
   const usersFrom = flags.isSet('users-from') ? flags.text('users-from') : undefined;
   if (usersFrom !== undefined && usersFrom !== 'before' && usersFrom !== 'after') {
@@ -48,7 +58,11 @@ async function restoreDirectory(invocation: Invocation): Promise<void> {
     const reason = 'all members of a cluster must be restored at the same point';
     throw badArguments(`${reason}: use ${fixedPoint(flags, position)} for each, not --at ${flags.text('at')}`);
   };
-  await using point = await fetchPoint(invocation, { usersFrom, onPlan }, besideDataDirectory(flags));
+  await using point = await fetchPoint(
+    invocation,
+    { usersFrom, onPlan },
+    await openBackup(flags, besideDataDirectory(flags)),
+  );
   const { revision, full, snapshot, changes, notes } = point;
   const bumpRevision = flags.isSet('bump-revision')
     ? flags.number('bump-revision')

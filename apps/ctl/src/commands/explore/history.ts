@@ -73,6 +73,7 @@ export const history: Run = async (invocation) => {
     else if (end.oldest === 1) say(`There are no ${count === 0 ? '' : 'earlier '}${what}.`);
     else say(`The history begins at revision ${end.oldest}: earlier changes are compacted.`);
     if (end !== undefined && backup.problem !== undefined) say(`They are not listed, because ${backup.problem}.`);
+    else if (end !== undefined && backup.hasEarlier) say(`${backup.limitText}.`);
     if (end?.endsWithKept && last!.revision < end.oldest)
       say(`To read or restore the value of revision ${last!.revision}, use --rev ${end.oldest}.`);
     const hint = `To take a change back: ${host.name} kv undo REVISION`;

@@ -25,10 +25,8 @@ export function leaseChoicesOf(flags: Flags): LeaseChoices {
 
 /** Follows the message that a revision is compacted. */
 export function afterCompaction(program: string, backup: JoinedBackup): string {
-  return (
-    `\n${backup.limitText}. ` +
-    `Deleted keys come back from a snapshot with "${program} kv restore --prefix PREFIX --snapshot FILE --skip-existing"`
-  );
+  const snapshot = `Deleted keys come back from a snapshot with "${program} kv restore --prefix PREFIX --snapshot FILE --skip-existing"`;
+  return `\n${backup.limitText}${backup.hasEarlier ? '' : `. ${snapshot}`}`;
 }
 
 interface Action<Plan> {

@@ -31,13 +31,14 @@ export const undo: Run = async (invocation) => {
     };
     await using backup = new JoinedBackup(invocation, store);
     const { history } = backup;
+    let isLimited = false;
     await carryOut(invocation, store, {
       name: 'undo',
       backup,
       onConflict: 'skip',
       async plan(options) {
         const writes = await readWrites(history.storeFor([]), revision, { folder, isFolderOnly: true });
-        const isLimited = folder === '' && (await store.limits()).readable?.some(isAll) === false;
+        isLimited = folder === '' && (await store.limits()).readable?.some(isAll) === false;
         const which = folder !== '' ? ' with this prefix' : isLimited ? ' that your user may read and write' : '';
         if (writes.length === 0) host.stdout.write(`Revision ${revision} has changed no key${which}\n`);
         else if (isLimited) host.stdout.write(`This undo covers only the keys${which}\n`);
@@ -55,9 +56,11 @@ export const undo: Run = async (invocation) => {
       notesOn: ({ changedSince, kept, copied }) => [
         ...keyList(`Left as they are, because they were touched after revision ${revision}`, changedSince),
         ...keyList(
-          folder === ''
-            ? 'Kept, because they may hold the value of a key that does not come back'
-            : 'Not deleted with --prefix, because they may hold the value of a key outside it',
+          folder !== ''
+            ? 'Not deleted with --prefix, because they may hold the value of a key outside it'
+            : isLimited
+              ? `Kept, because they may hold the value of a key that your user cannot restore. If they do not, use "${host.name} del"`
+              : 'Kept, because they may hold the value of a key that does not come back',
           kept,
         ),
         ...keyList(`If revision ${revision} has moved these keys, copies remain under their new names`, copied),
