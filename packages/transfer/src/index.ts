@@ -7,6 +7,7 @@
 
 export { type Change, type ComparedPlan, countsOf, planImport } from './actions/compare.js';
 export { type DeletePlan, planDelete } from './actions/delete.js';
+export { JoinError, JoinedHistory } from './actions/joined-history.js';
 export { type Move, planMove } from './actions/move.js';
 export type { ActionOptions, Phase, Plan, Step } from './actions/plan.js';
 export { REQUEST_OVERHEAD_BYTES, readLimits, sizeOf } from './actions/plan.js';
@@ -54,9 +55,8 @@ export {
   type ChangedRevision,
   readHistory,
 } from './history/changes.js';
-export { JoinError, JoinedHistory } from './history/joined-history.js';
 export { CompactedError, currentRevision, type History, type RevisionSpan, replay } from './history/replay.js';
-export { type Revisions, revisionAt, timeOf, type WrittenTime } from './history/revisions.js';
+export { type Revisions, revisionAt, timeOf } from './history/revisions.js';
 export { MAX_FILE_BYTES, MAX_KEYS, MAX_TEXT_BYTES, MAX_YAML_BYTES } from './limits.js';
 export { MESSAGES, type MessageId, messageText, TransferError } from './messages.js';
 export {
@@ -79,4 +79,5 @@ export type {
   StoreLimits,
   Transaction,
   Watched,
+  WrittenTime,
 } from './store.js';

@@ -1,5 +1,4 @@
 import type { Key } from './bytes.js';
-import type { WrittenTime } from './history/revisions.js';
 
 export interface StoredKey {
   readonly key: Key;
@@ -75,6 +74,17 @@ export interface StoreLimits {
   readonly mayWrite?: (key: Key) => boolean;
   /** All ranges that a restricted user may read. They may overlap. */
   readonly readable?: readonly KeyRange[];
+}
+
+/** When a revision was written. */
+export interface WrittenTime {
+  readonly date: Date;
+  /** It was written earlier, and it is not known when. */
+  readonly isUpperBound: boolean;
+  /** Present if only a period is known. */
+  readonly earliest?: Date;
+  /** Whether it is the time of the call in the audit log. */
+  readonly isExact?: boolean;
 }
 
 /** What a revision has done with a key. */

@@ -1,7 +1,7 @@
 import { type Diagnosis, type Finding, isStandingAdvice, UNFINISHED_REPLACEMENT } from '@kontiki/diagnosis';
 import { formatDuration } from '@kontiki/std';
 import { formatTime } from '../backup/format-time.js';
-import type { BackupReach, Moment } from '../doctor/backup-reach.js';
+import type { BackupReach, Moment } from '../backup/reach.js';
 import { forCell } from '../formats/text.js';
 import { memberReportLines } from './member-report-lines.js';
 

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { SeededRandom } from '@kontiki/std';
 import { expect, it } from 'vitest';
-import { findBackupReach, type OpenBackup } from '../../src/doctor/backup-reach.js';
+import { findBackupReach, type OpenBackup } from '../../src/backup/reach.js';
 import { diagnosisLines } from '../../src/printers/diagnosis-lines.js';
 import { DirectoryPlace } from './model/places.js';
 import { World } from './model/world.js';
@@ -9,7 +9,7 @@ import { World } from './model/world.js';
 const HEALTHY = { members: [], findings: [], unchecked: [], warnings: [], settingDifferences: [] };
 
 async function reportOf(open: OpenBackup, timeoutMs = 600_000) {
-  return diagnosisLines(HEALTHY, await findBackupReach(open, timeoutMs)).join('\n');
+  return diagnosisLines(HEALTHY, await findBackupReach(open, AbortSignal.timeout(timeoutMs))).join('\n');
 }
 
 const opening = (world: World) => async () => ({

@@ -1,3 +1,5 @@
+import type { WrittenTime } from '../store.js';
+
 /** The revisions of the store that can be read. */
 export interface Revisions {
   readonly oldest: number;
@@ -7,17 +9,6 @@ export interface Revisions {
    * the previous entry were written from then on; 0 means at an unknown time.
    */
   readonly times: readonly (readonly [revision: number, seconds: number, earliest?: number])[];
-}
-
-/** When a revision was written. */
-export interface WrittenTime {
-  readonly date: Date;
-  /** It was written earlier, and it is not known when. */
-  readonly isUpperBound: boolean;
-  /** Present if only a period is known. */
-  readonly earliest?: Date;
-  /** Whether it is the time of the call in the audit log. */
-  readonly isExact?: boolean;
 }
 
 /**

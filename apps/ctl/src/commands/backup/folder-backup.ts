@@ -1,7 +1,7 @@
 /*
  * Opens the backup that a cluster folder describes, to read it. Its service goes on running, and no lock is taken.
  */
-import { systemClock } from '@kontiki/std/node';
+
 import { BackupError } from '../../backup/errors.js';
 import { type OpenedBackup, openDecryptor, openStorage, scratchOf } from '../../backup/locations/open.js';
 import type { Storage } from '../../backup/storage/storage.js';
@@ -14,6 +14,7 @@ import { backupMachineOf, type FolderContents, readBackup } from '../../deploy/f
 import { remoteBackup } from '../../deploy/remote/remote-backup.js';
 import { RemoteShell } from '../../deploy/remote/remote-shell.js';
 import { UnreachableError } from '../../deploy/remote/ssh.js';
+import { wallClockMs } from '../../process/wall-clock.js';
 
 export type BackupToRead = OpenedBackup & AsyncDisposable;
 
@@ -30,7 +31,7 @@ export async function openFolderBackup(
   folder: ClusterFolder,
   { needsKey = false, signal }: FolderBackupOptions = {},
 ): Promise<BackupToRead | undefined> {
-  const openedMs = systemClock.now();
+  const openedMs = wallClockMs();
   const backup = await readBackup(folder).catch(asBackupError);
   if (backup === undefined) return undefined;
   const keyFile = folder.at(BACKUP_KEY_FILE);

@@ -3,8 +3,8 @@ import { tunnelHint } from '../../administration/administrator.js';
 import type { Run } from '../../command-line/command.js';
 import { Flags } from '../../command-line/flag.js';
 import { folderOf } from '../../deploy/folder/containing-folder.js';
-import { findBackupReach } from '../../doctor/backup-reach.js';
 import { examine } from '../../doctor/examine.js';
+import { examineBackup } from '../../doctor/examine-backup.js';
 import { diagnosisLines } from '../../printers/diagnosis-lines.js';
 import { badArguments, Exit, ExitCode } from '../../process/exit.js';
 import { openFolderBackup } from '../backup/folder-backup.js';
@@ -33,8 +33,7 @@ export const doctor: Run = explained(async (invocation) => {
   if (flags.isSet('ssh-user')) backupFlags.setDefault('ssh-user', flags.text('ssh-user'));
   const [found, backup] = await Promise.all([
     examine(settings, timeoutMs),
-    folder &&
-      findBackupReach((signal) => openFolderBackup({ flags: backupFlags, host }, folder, { signal }), timeoutMs),
+    folder && examineBackup((signal) => openFolderBackup({ flags: backupFlags, host }, folder, { signal }), timeoutMs),
   ]);
   const hints = folder !== undefined && found.members.length === 0 ? tunnelHint(settings.endpoints) : [];
   const diagnosis = { ...found, unchecked: [...found.unchecked, ...hints] };

@@ -1,9 +1,9 @@
 /*
  * Finds out how far the backup of a cluster folder reaches. Only its index is read.
  */
-import { readCatalog } from '../backup/catalog.js';
-import type { OpenedBackup } from '../backup/locations/open.js';
-import { findRecoveryWindows, keysSinceOf } from '../backup/restorable.js';
+import { readCatalog } from './catalog.js';
+import type { OpenedBackup } from './locations/open.js';
+import { findRecoveryWindows, keysSinceOf } from './restorable.js';
 
 export interface Moment {
   readonly revision: number;
@@ -34,8 +34,7 @@ export type BackupReach = Reached | { readonly problem: string };
 export type OpenBackup = (signal: AbortSignal) => Promise<(OpenedBackup & AsyncDisposable) | undefined>;
 
 /** Never rejects. @returns undefined if there is no backup */
-export async function findBackupReach(open: OpenBackup, timeoutMs: number): Promise<BackupReach | undefined> {
-  const signal = AbortSignal.timeout(timeoutMs);
+export async function findBackupReach(open: OpenBackup, signal: AbortSignal): Promise<BackupReach | undefined> {
   try {
     await using backup = await open(signal);
     if (backup === undefined) return undefined;
@@ -50,6 +49,6 @@ export async function findBackupReach(open: OpenBackup, timeoutMs: number): Prom
     const ageMs = Math.max(backup.openedMs - last.timeMs, 0);
     return { location, first, last, ageMs, isOld: ageMs > MAX_AGE_MS, hasEarlier: windows.length > 1, damage };
   } catch (error) {
-    return { problem: signal.aborted ? `it was not read within ${timeoutMs / 1000}s` : (error as Error).message };
+    return { problem: signal.aborted ? 'it was not read within --command-timeout' : (error as Error).message };
   }
 }

@@ -4,13 +4,14 @@
  *   archive   first ……………………………………… last
  *   cluster                  compacted …………………… current
  */
-import { readLimits } from '../actions/plan.js';
-import { bytesOf, checkHeld, rangeOf, readKeys, readSelection, type Selected } from '../actions/selection.js';
+
 import type { Key } from '../bytes.js';
+import type { Archive, Version } from '../history/archive.js';
+import { CompactedError, currentRevision, replay } from '../history/replay.js';
 import { isServerError } from '../refusals.js';
 import type { KeyRange, Store, StoredKey, Watched } from '../store.js';
-import type { Archive, Version } from './archive.js';
-import { CompactedError, currentRevision, replay } from './replay.js';
+import { readLimits } from './plan.js';
+import { bytesOf, checkHeld, rangeOf, readKeys, readSelection, type Selected } from './selection.js';
 
 /** Of the keys that were written last, so many are compared. The selected ones may all be gone, which proves nothing. */
 const MAX_WITNESSES = 8;
