@@ -391,7 +391,7 @@ describe('a client that never reads', () => {
     const isStopped = (): boolean => {
       const before = bytesRead;
       bytesRead = socket.bytesRead;
-      return socket.isPaused() && socket.writableNeedDrain && bytesRead === before;
+      return socket.isPaused() && socket.writableLength > 0 && bytesRead === before;
     };
     await until(isStopped, 'the end of reading', { intervalMs: 100 });
     expect(bytesRead).toBeLessThan(30 * pings.length);
