@@ -285,6 +285,8 @@ describe('deploy', () => {
   it("leaves another cluster's backup alone, even with --overwrite", async () => {
     using site = await FakeSite.create();
     await site.bench.ctl('cluster init --dir @/drill t1=127.0.0.7 --backup-machine 127.0.0.9');
+    // The site's members would answer for the drill's, which has not been founded.
+    for (const name of ['m1', 'm2', 'm3']) site.at(name).state = 'off';
     await expect(site.deploy({ overwrites: true }, 'drill')).rejects.toThrow('belongs to another cluster');
     expect(site.changes).toEqual([]);
   });

@@ -27,10 +27,10 @@ const PHASES: readonly Phase<Situation>[] = [
 export function planDeployment(wanted: Wanted, found: Found, options: DeployOptions): Plan {
   const situation = situationOf(wanted, found, options);
   const empty = emptyBystanders(situation);
-  // A drill's folder may name the backup from which its cluster was restored.
-  const foreign = situation.targets.filter(
-    (each) => situation.isFounded && isFull(situation) && isOtherBackup(each, situation),
-  );
+  // A drill's folder may name the backup from which its cluster was restored. That does not show that it exists.
+  const services = wanted.services.filter(({ role }) => role === 'member');
+  const isRestored = isFull(situation) && situationOf({ ...wanted, services }, found, options).isFounded;
+  const foreign = situation.targets.filter((each) => isRestored && isOtherBackup(each, situation));
   const isKept = (target: Target): boolean => !empty.includes(target) && !foreign.includes(target);
   const plan = planPhases(PHASES, {
     ...situation,
