@@ -71,7 +71,10 @@ describe('recover', () => {
     const property = fc.property(
       fc.array(member, { minLength: 2, maxLength: 5 }),
       fc.boolean(),
-      async (members, hasLearner) => {
+      async (members, wantsLearner) => {
+        // A learner is known from its own status, or from the log of a stopped survivor.
+        const hasLearner =
+          wantsLearner && (members[0]!.fate === 'runs' || members.every(({ fate }) => fate !== 'runs'));
         using site = await FakeSite.create(members.length);
         const model = members.map((each, i) => ({ ...each, name: `m${i + 1}`, votes: !hasLearner || i > 0 }));
         for (const { name, fate, term, index } of model) {
