@@ -71,10 +71,7 @@ describe('recover', () => {
     const property = fc.property(
       fc.array(member, { minLength: 2, maxLength: 5 }),
       fc.boolean(),
-      async (members, wantsLearner) => {
-        // A learner is known from its own status, or from the log of a stopped survivor.
-        const hasLearner =
-          wantsLearner && (members[0]!.fate === 'runs' || members.every(({ fate }) => fate !== 'runs'));
+      async (members, hasLearner) => {
         using site = await FakeSite.create(members.length);
         const model = members.map((each, i) => ({ ...each, name: `m${i + 1}`, votes: !hasLearner || i > 0 }));
         for (const { name, fate, term, index } of model) {
@@ -98,7 +95,9 @@ describe('recover', () => {
         await expectRecovered(site, survivor);
       },
     );
-    await fc.assert(property, { numRuns: 25 });
+    const fates = ['stopped', 'wiped', 'runs', 'damaged', 'runs'] as const;
+    const stoppedLearner = fates.map((fate, i) => ({ fate, term: 2, index: i === 2 ? 51 : 50 }));
+    await fc.assert(property, { numRuns: 25, examples: [[stoppedLearner, true]] });
   });
 
   const stop = (site: FakeSite, name: string) => Object.assign(site.at(name), { state: 'up' }).units.kontikid;

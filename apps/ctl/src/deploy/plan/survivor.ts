@@ -107,6 +107,11 @@ function machineRefusals(situation: Situation, { without }: RecoveryOptions): re
   });
 }
 
+/** Whether a log has the member among its voters; `undefined` if it does not tell. */
+function isListed({ voters }: MemberLog, { facts }: Target): boolean | undefined {
+  return voters?.includes(facts.data!.nodeId?.toString(16) ?? '');
+}
+
 function choiceRefusal(situation: Situation, { without, allowsLostWrites }: RecoveryOptions): string | undefined {
   const { wanted, found } = situation;
   const candidates = candidatesOf(situation);
@@ -120,13 +125,15 @@ function choiceRefusal(situation: Situation, { without, allowsLostWrites }: Reco
     return `${namesOf(candidates).join(', ')} have data of different clusters, as during a restore. Restore again, or take its way back`;
   }
   const log = logOf(situation, survivor);
+  // A running survivor does not list the voters. Each member then speaks for itself, by its status or by its log.
   const isVoter = (name: string): boolean =>
     found.usage?.get(name)?.isLearner !== true &&
+    !candidates.some((each) => each.service.name === name && isListed(logOf(situation, each), each) === false) &&
     !wanted.services.some((each) => each.name === name && isReadReplica(configOf(each)));
   const size = log.voters?.length ?? wanted.members.filter(({ name }) => isVoter(name)).length;
   const voters = candidates.filter((target) => {
     const { index, isMarkedRemoved } = logOf(situation, target);
-    const votes = log.voters?.includes(target.facts.data!.nodeId?.toString(16) ?? '') ?? isVoter(target.service.name);
+    const votes = isListed(log, target) ?? isVoter(target.service.name);
     // One that keeps crashing is judged when it has been stopped.
     return votes && !isMarkedRemoved && (index !== undefined || target.facts.state !== 'crashed');
   });
