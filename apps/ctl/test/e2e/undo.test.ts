@@ -1,13 +1,13 @@
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { ServerProcess } from '@kontiki-tools/harness';
+import { freePorts, ServerProcess, until } from '@kontiki-tools/harness';
 import * as fc from 'fast-check';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { type Ran, runInProcess } from '../in-process.js';
 
-/* Taking changes back, from the history, a snapshot and a backup. The last test has authentication. */
+/* Taking changes back, from the history, a snapshot and a backup. The last two tests have authentication. */
 
 const MAX_REQUEST_BYTES = 100_000;
 const folder = mkdtempSync(join(tmpdir(), 'undo-'));
@@ -277,4 +277,18 @@ it('a limited user moves keys back between her folders, and is told where copies
     'own/x',
     'own/y',
   ]);
+});
+
+it('a limited user undoes through a proxy with a namespace, where her roles name other keys', async () => {
+  const [port] = await freePorts(1);
+  const flags = [`--endpoints=${server.endpoint}`, `--listen-addr=127.0.0.1:${port}`, '--namespace=own/'];
+  const program = join(import.meta.dirname, '../../../../bin/kontikid');
+  const proxy = spawn(program, ['grpc-proxy', 'start', ...flags], { cwd: folder, stdio: 'ignore' });
+  onTestFinished(() => void proxy.kill());
+  const env = { ETCDCTL_ENDPOINTS: `127.0.0.1:${port}`, ETCDCTL_USER: 'a:pw', ETCDCTL_COMMAND_TIMEOUT: '30s' };
+  const proxied = (line: string) => runInProcess(line.split(' '), { env });
+  await until(async () => (await proxied('put app/colour blue')).code === 0);
+  const { revision } = JSON.parse((await proxied('del app/colour -w json')).stdout).header;
+  expect(await proxied(`kv undo ${revision} --prefix app/ --apply`)).toMatchObject({ code: 0, stderr: '' });
+  expect((await proxied('get app/colour')).stdout).toBe('app/colour\nblue\n');
 });

@@ -48,6 +48,7 @@ ${RESTORE_AGAIN}`,
     'The commands reach the backup': `kontikictl diff 4 5 | grep -Fx -- '- app/size'
 kontikictl kv restore --prefix app/ --rev 3 --delete-newer | grep 'delete .*app/size'
 { ETCDCTL_COMMAND_TIMEOUT=60s kontikictl doctor || true; } | grep -E '^The backup 10.0.0.9:\\S+ reaches from revision 1 .* to revision [67] '
+{ env -u ETCDCTL_ENDPOINTS kontikictl backup restore --into-cluster --prefix app/ --at 4 2>&1 || true; } | grep 'name the backup with --from'
 mv cluster/backup.key .
 { kontikictl kv undo 5 2>&1 || true; } | grep 'name it with --identity-file'
 kontikictl history app/size 2>&1 | grep 'They are not listed, because .*--identity-file'

@@ -44,7 +44,7 @@ export async function restoreIntoCluster(invocation: Invocation): Promise<void> 
   await withSession(invocation, async ({ session, limited }) => {
     // Users are not put back, so it does not matter which they were.
     let notes: readonly string[] = [];
-    await using backup = await openRequiredBackup(invocation, { needsKey: true });
+    await using backup = await openRequiredBackup(invocation, { needsKey: true, isOfEndpoints: true });
     await using point = await fetchPoint(
       invocation,
       {

@@ -110,10 +110,8 @@ export class JoinedBackup implements AsyncDisposable {
   }
 
   async #open(): Promise<BackupArchive | undefined> {
-    // The default endpoint is no member of the folder that happens to be in the working directory.
-    if (!['from', 'endpoints'].some((name) => this.#invocation.flags.isSet(name))) return undefined;
     const { openChosenBackup } = await import('./chosen-backup.js');
-    const backup = this.#opened.use(await openChosenBackup(this.#invocation, { needsKey: true }));
+    const backup = this.#opened.use(await openChosenBackup(this.#invocation, { needsKey: true, isOfEndpoints: true }));
     if (backup === undefined) return undefined;
     this.#name = `the backup ${backup.storage.location}`;
     const { stderr } = this.#invocation.host;

@@ -1,5 +1,5 @@
 import { toLatin1 } from '@kontiki/std';
-import { type KeyRange, planUndo, readWrites, type Store, TransferError } from '@kontiki/transfer';
+import { planUndo, readWrites, type StoreLimits, TransferError } from '@kontiki/transfer';
 import type { Run } from '../../command-line/command.js';
 import { toBytes } from '../../formats/text.js';
 import { readOwnRights } from '../../keys/own-rights.js';
@@ -17,28 +17,25 @@ export const undo: Run = async (invocation) => {
   const revision = Number(args[0]);
   const folder = toLatin1(toBytes(flags.text('prefix')));
   await withSession(invocation, async (connected) => {
-    const cluster = connectedStore(connected, flags);
-    const store: Store = {
-      ...cluster,
-      async limits() {
-        const limits = await cluster.limits();
-        if (!limits.isRestricted) return limits;
-        return {
-          ...limits,
-          ...(await readOwnRights(connected.session, flags.text('cert'), connected.limited))?.limits,
-        };
-      },
-    };
+    const store = connectedStore(connected, flags);
     await using backup = new JoinedBackup(invocation, store);
     const { history } = backup;
     let isLimited = false;
+    /**
+     * Asked only after the server has refused to show all keys. The roles choose what is read, and refuse no write:
+     * behind a proxy with a namespace they name other keys.
+     */
+    const limits = async (): Promise<StoreLimits> => {
+      isLimited = true;
+      const rights = await readOwnRights(connected.session, flags.text('cert'), connected.limited);
+      return { ...(await store.limits()), ...rights?.limits };
+    };
     await carryOut(invocation, store, {
       name: 'undo',
       backup,
       onConflict: 'skip',
       async plan(options) {
-        const writes = await readWrites(history.storeFor([]), revision, { folder, isFolderOnly: true });
-        isLimited = folder === '' && (await store.limits()).readable?.some(isAll) === false;
+        const writes = await readWrites({ ...history.storeFor([]), limits }, revision, { folder, isFolderOnly: true });
         const which = folder !== '' ? ' with this prefix' : isLimited ? ' that your user may read and write' : '';
         if (writes.length === 0) host.stdout.write(`Revision ${revision} has changed no key${which}\n`);
         else if (isLimited) host.stdout.write(`This undo covers only the keys${which}\n`);
@@ -68,7 +65,3 @@ export const undo: Run = async (invocation) => {
     });
   });
 };
-
-function isAll({ from, end }: KeyRange): boolean {
-  return from === '\0' && end === '\0';
-}
