@@ -22,6 +22,8 @@ export interface Setup extends SiteOptions {
   readonly target?: 'leader' | 'follower';
   /** `true`: clients use TLS, and peers plain text. `mutual`: all use TLS, and show certificates. */
   readonly tls?: boolean | 'mutual';
+  /** With `tls: true`, peers use TLS too. */
+  readonly hasPeerTls?: boolean;
   /** Authentication is enabled, and all calls have the token of a user who may use the keys of the loads. */
   readonly hasToken?: boolean;
   /**
@@ -262,14 +264,15 @@ export async function leaderOf(members: readonly ServerProcess[]): Promise<Serve
   throw new Error('no member says that it leads');
 }
 
-async function certificatesFor({ tls = false }: Setup): Promise<Pick<ServerOptions, 'tls' | 'peerTls'>> {
+async function certificatesFor({ tls = false, hasPeerTls }: Setup): Promise<Pick<ServerOptions, 'tls' | 'peerTls'>> {
   if (tls === false) return {};
   const authority = await Authority.create('bench');
   const own = {
     ...(await authority.issue({ commonName: 'member', addresses: ['127.0.0.1'] })),
     ca: authority.certificate,
   };
-  return tls === true ? { tls: own } : { tls: { ...own, clients: own }, peerTls: own };
+  if (tls === 'mutual') return { tls: { ...own, clients: own }, peerTls: own };
+  return { tls: own, ...(hasPeerTls && { peerTls: own }) };
 }
 
 function clientOf(server: ServerProcess): Client {

@@ -14,6 +14,8 @@ const SOURCES = fileURLToPath(new URL('go', import.meta.url));
 interface Sample {
   readonly workload: string;
   readonly ms: number;
+  /** Of all members and their proxy, with the work that they finish shortly after the last response. */
+  readonly cpuMs: number;
   /** The quiet client's longest put and get during the workload. */
   readonly longestWaitMs: number;
   readonly error?: string;
@@ -24,9 +26,11 @@ export interface RunSettings {
   readonly scale: number;
   /** Authentication is enabled first, and clients log in as a user who is not root. */
   readonly logins?: boolean;
+  /** The number of passes through the workloads before the one that counts. The cluster is emptied after each. */
+  readonly warmUps: number;
 }
 
-/** One pass through the workloads, on a new cluster. */
+/** The last pass through the workloads on one cluster. */
 export interface Run {
   readonly server: string;
   readonly samples: readonly Sample[];
@@ -102,18 +106,20 @@ export class ClientProgram {
     const endpoints = proxy === undefined ? members : [proxy.clientUrl];
     // A gRPC proxy does not forward JSON.
     const gateway = server.site.via === 'gateway' ? proxy!.clientUrl : httpUrls[urls.indexOf(server.url)];
+    const processes = [...server.members, ...(proxy ? [proxy] : [])];
+    const pids = processes.map(({ pid }) => pid);
     const child = spawn(this.#path);
     const kill = (): void => void child.kill('SIGKILL');
     process.once('exit', kill);
     let error: string | undefined;
     // The client would wait for a member that has ended until every remaining workload has timed out.
-    for (const member of [...server.members, ...(proxy ? [proxy] : [])]) {
+    for (const member of processes) {
       void member.exited.then(({ code, signal }) => {
         error ??= `${member === proxy ? 'the proxy' : 'a member'} ended with ${code ?? signal}:\n${member.log(2000)}`;
         kill();
       });
     }
-    child.stdin.end(JSON.stringify({ ...settings, endpoints, members, gateway, ca: server.tls?.ca }));
+    child.stdin.end(JSON.stringify({ ...settings, endpoints, members, gateway, pids, ca: server.tls?.ca }));
     const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')]);
     process.removeListener('exit', kill);
     if (child.exitCode !== 0) error ??= `the client ended with ${child.exitCode ?? child.signalCode}:\n${stderr}`;

@@ -8,6 +8,7 @@ import { PROXY_KINDS, type ProxyKind } from '../site.js';
 
 export interface SweepArguments {
   readonly runs: number;
+  readonly warmUps: number;
   readonly scale: number;
   readonly only?: readonly string[];
   readonly members: number;
@@ -32,10 +33,11 @@ export function parseSweepArguments(args: readonly string[]): SweepArguments {
   return new Command('bench sweep')
     .description("Times everyday workloads through etcd's Go client, on Kontiki and its opponents alternately.")
     .option('--runs <n>', 'runs on each server', integerArgument(1), 3)
+    .option('--warm-ups <n>', 'passes on the same processes before the one that counts', integerArgument(0), 1)
     .option('--scale <factor>', 'multiplies the numbers of keys and requests; 1 is 200 MB', positive, 1)
     .option('--only <rows>', 'these workloads, after those that write their data', (text) => text.split(','))
     .option('--members <n>', 'members of each cluster', integerArgument(1, 7), 1)
-    .option('--tls', 'clients use TLS', false)
+    .option('--tls', 'clients and peers use TLS', false)
     .option('--logins', 'authentication is enabled, and clients log in as a user who is not root', false)
     .addOption(new Option('--via <proxy>', "clients use each server's own proxy").choices(PROXY_KINDS).conflicts('tls'))
     .addOption(new Option('--grpc-engine <name>', 'for Kontiki, instead of the built-in one').choices(['grpc-js']))

@@ -9,55 +9,59 @@ export interface Sweep {
   readonly runs: readonly Run[];
 }
 
-/** Markdown: a row for each workload, then a summary for each opponent, and the failures. */
+/** The figures of a sample, in the order of their tables. */
+const TITLES = { cpuMs: 'CPU time', ms: 'Time', longestWaitMs: 'Wait' } as const;
+type Measure = keyof typeof TITLES;
+
+/** Markdown: for each measure a table of the workloads, and a summary for each opponent. Then memory and failures. */
 export function sweepText(sweep: Sweep): string {
-  const { servers, workloads, runs } = sweep;
-  const opponents = servers.slice(1);
-  const header = [
-    'workload',
-    ...servers.map((server) => `${server}, ms`),
-    ...opponents.map((opponent) => `${servers[0]} / ${opponent}`),
-    ...servers.map((server) => `wait on ${server}, ms`),
-  ];
-  const rows = workloads.map((workload) => {
-    const results = servers.map((server) => resultOf(sweep, server, workload));
-    const ratios = opponents.map((opponent) => ratioOf(sweep, opponent, workload));
-    return [
-      workload,
-      ...results.map((result) => (result === undefined ? 'failed' : cellWithRange(result.time, figure))),
-      ...ratios.map((value) => (value === undefined ? '' : ratio(value))),
-      ...results.map((result) => cellWithRange(result?.wait, (ms) => ms.toFixed(0))),
-    ];
-  });
+  const { servers, runs } = sweep;
   return [
-    markdown({ rows: [header, ...rows], left: 1 }),
-    ...opponents.map((opponent) => summaryOf(sweep, opponent)),
+    ...(Object.keys(TITLES) as Measure[]).flatMap((measure) => [
+      tableOf(sweep, measure),
+      ...servers.slice(1).map((opponent) => summaryOf(sweep, opponent, measure)),
+    ]),
     ...servers.flatMap((server) => peakMemoryOf(sweep, server)),
     ...runs.flatMap(failuresOf).map((failure) => `Failed: ${failure}`),
   ].join('\n\n');
 }
 
+function tableOf(sweep: Sweep, measure: Measure): string {
+  const { servers, workloads } = sweep;
+  const opponents = servers.slice(1);
+  const header = [`${TITLES[measure]}, ms`, ...servers, ...opponents.map((opponent) => `${servers[0]} / ${opponent}`)];
+  const rows = workloads.map((workload) => {
+    const results = servers.map((server) => resultOf(sweep, server, workload, measure));
+    const ratios = opponents.map((opponent) => ratioOf(sweep, opponent, workload, measure));
+    return [
+      workload,
+      ...results.map((result) => (result === undefined ? 'failed' : cellWithRange(result, figure))),
+      ...ratios.map((value) => (value === undefined ? '' : ratio(value))),
+    ];
+  });
+  return markdown({ rows: [header, ...rows], left: 1 });
+}
+
 /** @returns undefined unless the workload has succeeded in every run of the server */
-function resultOf({ runs }: Sweep, server: string, workload: string): { time: Spread; wait: Spread } | undefined {
+function resultOf({ runs }: Sweep, server: string, workload: string, measure: Measure): Spread | undefined {
   const own = runs.filter((run) => run.server === server);
   const samples = own.flatMap((run) => run.samples).filter((each) => each.workload === workload && !each.error);
-  if (samples.length < own.length) return undefined;
-  return { time: spread(samples.map(({ ms }) => ms)), wait: spread(samples.map((each) => each.longestWaitMs)) };
+  return samples.length < own.length ? undefined : spread(samples.map((sample) => sample[measure]));
 }
 
-/** The median time of each workload, in milliseconds. None may have failed. */
-export function mediansOf(sweep: Sweep, server: string): number[] {
-  return sweep.workloads.map((workload) => resultOf(sweep, server, workload)!.time.median);
+/** The median of each workload, in milliseconds. None may have failed. */
+export function mediansOf(sweep: Sweep, server: string, measure: Measure): number[] {
+  return sweep.workloads.map((workload) => resultOf(sweep, server, workload, measure)!.median);
 }
 
-function ratioOf(sweep: Sweep, opponent: string, workload: string): number | undefined {
-  const [ours, theirs] = [resultOf(sweep, sweep.servers[0]!, workload), resultOf(sweep, opponent, workload)];
-  return ours && theirs && ours.time.median / theirs.time.median;
+function ratioOf(sweep: Sweep, opponent: string, workload: string, measure: Measure): number | undefined {
+  const [ours, theirs] = [sweep.servers[0]!, opponent].map((server) => resultOf(sweep, server, workload, measure));
+  return ours && theirs && ours.median / theirs.median;
 }
 
-function summaryOf(sweep: Sweep, opponent: string): string {
-  const title = `Time of ${sweep.servers[0]} / ${opponent}`;
-  const ratios = sweep.workloads.map((workload) => ratioOf(sweep, opponent, workload));
+function summaryOf(sweep: Sweep, opponent: string, measure: Measure): string {
+  const title = `${TITLES[measure]} of ${sweep.servers[0]} / ${opponent}`;
+  const ratios = sweep.workloads.map((workload) => ratioOf(sweep, opponent, workload, measure));
   if (!ratios.every((value) => value !== undefined)) return `${title}: no mean, because a workload has failed.`;
   const mean = geometricMean(ratios);
   const worst = Math.max(...ratios);

@@ -43,7 +43,7 @@ export async function runSweep(options: SweepArguments, node: string): Promise<S
       console.error(`${(performance.now() / 60_000).toFixed(1)} min: run ${round}, ${contestant.name}`);
       const server = await BenchServer.start({ contestant, setup: setupOf(options, contestant, flags) });
       const run = await client
-        .run(server, { workloads, scale: options.scale, logins: options.logins })
+        .run(server, { workloads, scale: options.scale, logins: options.logins, warmUps: options.warmUps })
         .finally(() => server.dispose());
       for (const failure of failuresOf(run)) console.error(`failed: ${failure}`);
       runs.push(run);
@@ -84,7 +84,7 @@ function setupOf(
   const flags = [...common];
   if (scale > 1) flags.push(`--quota-backend-bytes=${Math.ceil(scale * DEFAULT_QUOTA_BYTES)}`);
   if (kind === 'kontiki' && memoryBudget !== undefined) flags.push(`--memory-budget=${memoryBudget}`);
-  return { members, tls, via, flags };
+  return { members, tls, hasPeerTls: tls, via, flags };
 }
 
 /**
@@ -101,6 +101,6 @@ function headerOf(args: readonly string[], { kontiki, node, etcd, cores, cpu, fi
   return [
     `\`${['npm run bench -- sweep', ...args].join(' ')}\``,
     `Kontiki ${kontiki} on Node ${node}, etcd ${etcd}; ${cores} cores of ${cpu}; ${fileSystem}.`,
-    'Figures are medians, with the range of the runs. The wait is the longest of the quiet client.\n',
+    'Figures are medians of the last pass, with the range of the runs. The wait is the longest of the quiet client.\n',
   ].join('\n');
 }

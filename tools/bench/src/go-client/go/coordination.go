@@ -130,6 +130,22 @@ func enableAuth(ctx context.Context, s *session) (err error) {
 	return err
 }
 
+// disableAuth undoes enableAuth.
+func disableAuth(ctx context.Context, s *session) (err error) {
+	_, disableError := s.admin.AuthDisable(ctx)
+	s.admin.Close()
+	s.quiet.Close()
+	s.config.Username, s.config.Password, s.token = "", "", ""
+	if s.admin, err = etcd.New(s.config); err != nil {
+		return err
+	}
+	_, rootError := s.admin.UserDelete(ctx, "root")
+	_, userError := s.admin.UserDelete(ctx, user)
+	_, roleError := s.admin.RoleDelete(ctx, user)
+	s.quiet, err = etcd.New(s.config)
+	return cmp.Or(disableError, rootError, userError, roleError, err)
+}
+
 func logIn(ctx context.Context, s *session) error {
 	return inParallel(s.scaled(40), 20, func(i int) error {
 		response, err := s.pool[i%len(s.pool)].Authenticate(ctx, user, password)

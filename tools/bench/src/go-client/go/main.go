@@ -33,11 +33,16 @@ type settings struct {
 	Workloads []string
 	// Whether authentication is enabled from the start.
 	Logins bool
+	// The number of passes through the workloads before the one that is reported.
+	WarmUps int
+	// The processes whose CPU time is counted.
+	Pids []int32
 }
 
 type result struct {
 	Workload      string  `json:"workload"`
 	Ms            float64 `json:"ms"`
+	CPUMs         float64 `json:"cpuMs"`
 	LongestWaitMs float64 `json:"longestWaitMs"`
 	Error         string  `json:"error,omitempty"`
 }
@@ -59,7 +64,26 @@ func main() {
 	if err != nil {
 		log.Fatal("cannot connect: ", err)
 	}
-	required := withPrerequisites(given.Workloads)
+	for range given.WarmUps {
+		runPass(s, func(measured result) {
+			if measured.Error != "" {
+				log.Fatalf("%s, during the warm-up: %s", measured.Workload, measured.Error)
+			}
+		})
+		if err := s.reset(); err != nil {
+			log.Fatal("cannot empty the cluster after the warm-up: ", err)
+		}
+	}
+	runPass(s, func(measured result) {
+		if err := json.NewEncoder(os.Stdout).Encode(measured); err != nil {
+			log.Fatal(err)
+		}
+	})
+}
+
+// runPass reports the chosen workloads, and those of their prerequisites that fail.
+func runPass(s *session, report func(result)) {
+	required := withPrerequisites(s.Workloads)
 	for _, w := range workloads {
 		if !slices.Contains(required, w.name) {
 			continue
@@ -68,10 +92,8 @@ func main() {
 		if err != nil {
 			measured.Error = err.Error()
 		}
-		if err != nil || slices.Contains(given.Workloads, w.name) {
-			if err := json.NewEncoder(os.Stdout).Encode(measured); err != nil {
-				log.Fatal(err)
-			}
+		if err != nil || slices.Contains(s.Workloads, w.name) {
+			report(measured)
 		}
 	}
 }
@@ -97,13 +119,20 @@ func measure(s *session, w workload) (result, error) {
 	}
 	// The garbage of one workload must not slow down the next.
 	runtime.GC()
+	cpuBefore, err := cpuTime(s.Pids)
+	if err != nil {
+		return measured, err
+	}
 	finished, quietError := make(chan struct{}), make(chan error)
 	go func() { quietError <- runQuietClient(ctx, s, finished, &measured.LongestWaitMs) }()
 	started := time.Now()
-	err := w.run(ctx, s)
+	err = w.run(ctx, s)
 	measured.Ms = millisecondsSince(started)
 	close(finished)
-	if err = errors.Join(err, <-quietError); err == nil && w.check != nil {
+	time.Sleep(settlingTime)
+	cpuAfter, cpuError := cpuTime(s.Pids)
+	measured.CPUMs = (cpuAfter - cpuBefore).Seconds() * 1000
+	if err = errors.Join(err, <-quietError, cpuError); err == nil && w.check != nil {
 		err = w.check(ctx, s)
 	}
 	return measured, err

@@ -72,7 +72,7 @@ func getRandomObjects(ctx context.Context, s *session) error {
 }
 
 func watchHistory(ctx context.Context, s *session) error {
-	watch := s.client.Watch(ctx, objectPrefix, etcd.WithPrefix(), etcd.WithRev(1), etcd.WithPrevKV())
+	watch := s.client.Watch(ctx, objectPrefix, etcd.WithPrefix(), etcd.WithRev(s.startRevision+1), etcd.WithPrevKV())
 	return checkEvents(watch, s.objectWrites, func(_ int, event *etcd.Event) error {
 		return checkEqual("event has a previous value", event.PrevKv != nil, event.IsModify())
 	})

@@ -23,6 +23,8 @@ type session struct {
 	// For JSON requests.
 	token string
 
+	// The revision after which the current pass has begun.
+	startRevision  int64
 	objects, small []entry
 	// The number of puts that have written the objects.
 	objectWrites int
@@ -64,13 +66,37 @@ func openSession(given settings) (*session, error) {
 	return s, err
 }
 
+// reset leaves the cluster as the first pass found it, without keys or history.
+func (s *session) reset() error {
+	ctx, cancel := context.WithTimeout(context.Background(), workloadTimeout)
+	defer cancel()
+	if !s.Logins && s.config.Username != "" {
+		if err := disableAuth(ctx, s); err != nil {
+			return err
+		}
+	}
+	if _, err := s.admin.Delete(ctx, "/", etcd.WithPrefix()); err != nil {
+		return err
+	}
+	// A physical compaction waits only for the member that receives it.
+	return onEachMember(s, func(member *etcd.Client) error {
+		written, err := member.Put(ctx, "/quiet", "")
+		if err != nil {
+			return err
+		}
+		s.startRevision = written.Header.Revision
+		_, err = member.Compact(ctx, s.startRevision, etcd.WithCompactPhysical())
+		return err
+	})
+}
+
 func (s *session) scaled(count int) int {
 	return max(1, int(float64(count)*s.Scale))
 }
 
-// onEachMember calls task with a client like admin that is connected to that member only.
+// onEachMember calls task for one member after another, with a client like admin that is connected to it only.
 func onEachMember(s *session, task func(member *etcd.Client) error) error {
-	return inParallel(len(s.Members), len(s.Members), func(i int) error {
+	return inParallel(len(s.Members), 1, func(i int) error {
 		config := s.config
 		config.Endpoints = s.Members[i : i+1]
 		config.Username, config.Password = s.admin.Username, s.admin.Password

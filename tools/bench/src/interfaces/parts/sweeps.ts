@@ -25,13 +25,13 @@ export const sweeps: readonly Part[] = Object.entries(SWEEPS).map(([name, [ownSc
     const sweep = await runSweep(parseSweepArguments([...args, `--runs=${runs}`]), kontiki.node!);
     const [failure] = sweep.runs.flatMap(failuresOf);
     const times = (): Times => {
-      const [ours, theirs] = [mediansOf(sweep, 'kontiki'), mediansOf(sweep, 'etcd')];
+      const [ours, theirs] = [mediansOf(sweep, 'kontiki', 'cpuMs'), mediansOf(sweep, 'etcd', 'cpuMs')];
       const ratios = sweep.workloads.map((workload, i) => [workload, ours[i]! / theirs[i]!] as const);
       const behind = new Map(ratios.filter(([, ratio]) => ratio > 1));
       return { oursMs: geometricMean(ours), theirsMs: geometricMean(theirs), behind };
     };
     const results = [undefined, failure === undefined ? times() : new Error(failure)];
     const rows = [{ name: `\`${args.join(' ')}\``, versus: 'etcd', results }];
-    return { title: 'sweep', inputs: ['workloads behind etcd', 'geometric mean'], rows };
+    return { title: 'CPU time in the sweep', inputs: ['workloads behind etcd', 'geometric mean'], rows };
   },
 }));
