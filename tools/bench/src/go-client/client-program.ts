@@ -14,7 +14,7 @@ const SOURCES = fileURLToPath(new URL('go', import.meta.url));
 interface Sample {
   readonly workload: string;
   readonly ms: number;
-  /** Of all members and their proxy, with the work that they finish shortly after the last response. */
+  /** Of all members and their proxy, until they are idle again. */
   readonly cpuMs: number;
   /** The quiet client's longest put and get during the workload. */
   readonly longestWaitMs: number;

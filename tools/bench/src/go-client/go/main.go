@@ -129,8 +129,7 @@ func measure(s *session, w workload) (result, error) {
 	err = w.run(ctx, s)
 	measured.Ms = millisecondsSince(started)
 	close(finished)
-	time.Sleep(settlingTime)
-	cpuAfter, cpuError := cpuTime(s.Pids)
+	cpuAfter, cpuError := settledCPUTime(s.Pids)
 	measured.CPUMs = (cpuAfter - cpuBefore).Seconds() * 1000
 	if err = errors.Join(err, <-quietError, cpuError); err == nil && w.check != nil {
 		err = w.check(ctx, s)
