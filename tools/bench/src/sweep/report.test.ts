@@ -6,7 +6,10 @@ import { sweepText } from './report.js';
 const workloads = ['put', 'list'];
 
 function run(server: string, ...times: number[]): Run {
-  return { server, samples: times.map((ms, i) => ({ workload: workloads[i]!, ms, longestWaitMs: ms / 100 })) };
+  return {
+    server,
+    samples: times.map((ms, i) => ({ workload: workloads[i]!, ms, cpuMs: ms * ms, longestWaitMs: ms / 100 })),
+  };
 }
 
 function textOf(...runs: Run[]): string {
@@ -16,12 +19,26 @@ function textOf(...runs: Run[]): string {
 it('shows medians, ranges, and the ratio of the medians', () => {
   const ours = [900, 100, 200].map((ms) => run('kontiki', ms, 800));
   expect(textOf(...ours, run('etcd', 400, 100)).split('\n')).toEqual([
-    '| workload | kontiki, ms | etcd, ms | kontiki / etcd | wait on kontiki, ms | wait on etcd, ms |',
-    '| --- | --: | --: | --: | --: | --: |',
-    '| put | 200 (100-900) | 400 | 0.50x | 2 (1-9) | 4 |',
-    '| list | 800 | 100 | 8.00x | 8 | 1 |',
+    '| CPU time, ms | kontiki | etcd | kontiki / etcd |',
+    '| --- | --: | --: | --: |',
+    '| put | 40,000 (10,000-810,000) | 160,000 | 0.25x |',
+    '| list | 640,000 | 10,000 | 64.00x |',
+    '',
+    'CPU time of kontiki / etcd: geometric mean 4.00x; worst row list, 64.00x; median row 32.13x.',
+    '',
+    '| Time, ms | kontiki | etcd | kontiki / etcd |',
+    '| --- | --: | --: | --: |',
+    '| put | 200 (100-900) | 400 | 0.50x |',
+    '| list | 800 | 100 | 8.00x |',
     '',
     'Time of kontiki / etcd: geometric mean 2.00x; worst row list, 8.00x; median row 4.25x.',
+    '',
+    '| Wait, ms | kontiki | etcd | kontiki / etcd |',
+    '| --- | --: | --: | --: |',
+    '| put | 2.00 (1.00-9.00) | 4.00 | 0.50x |',
+    '| list | 8.00 | 1.00 | 8.00x |',
+    '',
+    'Wait of kontiki / etcd: geometric mean 2.00x; worst row list, 8.00x; median row 4.25x.',
   ]);
 });
 
@@ -37,7 +54,7 @@ it('summarizes each opponent separately', () => {
 });
 
 it('gives no time and no mean if a workload has failed in one of the runs', () => {
-  const wrong = { workload: 'list', ms: 1, longestWaitMs: 1, error: 'a key is missing' };
+  const wrong = { workload: 'list', ms: 1, cpuMs: 1, longestWaitMs: 1, error: 'a key is missing' };
   const failed = { server: 'kontiki', samples: [...run('kontiki', 100).samples, wrong] };
   const text = textOf(run('kontiki', 100, 100), failed, run('etcd', 100, 100));
   expect(text).toContain('| put | 100 | 100 | 1.00x |');
