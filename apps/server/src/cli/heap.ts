@@ -43,6 +43,8 @@ export function configureHeap(budgetBytes: number): void {
   if (youngGeneration < DEFAULT_YOUNG_BYTES && !/array.buffer.sweeping/.test(given))
     setFlagsFromString('--no-concurrent-array-buffer-sweeping');
   if (budgetBytes < MIN_MAGLEV_BUDGET_BYTES && !/maglev/.test(given)) setFlagsFromString('--no-maglev');
+  // Otherwise two full collections without some kind of request discard its hidden classes and their optimized code.
+  if (!/retain.maps/.test(given)) setFlagsFromString('--retain-maps-for-n-gc=1000000');
   // The limit on growth applies from the first full collection, for which V8 would wait until the heap is large.
   if (!/no.?incremental.marking/.test(given)) setImmediate(beginCollection);
 }

@@ -18,6 +18,7 @@ import { START_GRACE_MS, Supervisor } from '../server/supervisor.js';
 import { closeDebugger } from './close-debugger.js';
 import { configureHeap } from './heap.js';
 import { checkPackagedEtcd } from './packaged-etcd.js';
+import { makeGlobalsPlain } from './plain-globals.js';
 import { welcomeText } from './welcome.js';
 import { leaveWorkingDirectory } from './working-directory.js';
 
@@ -34,6 +35,7 @@ export async function kontikid(signals: ProcessSignals): Promise<void> {
     process.exitCode = await auditCommand(process.argv.slice(3), (line) => process.stdout.write(`${line}\n`));
     return;
   }
+  makeGlobalsPlain();
   if (process.argv[2] === 'gateway' || process.argv[2] === 'grpc-proxy') {
     const { proxyCommand } = await import('@kontiki/proxy');
     configureHeap(availableMemoryBytes());
