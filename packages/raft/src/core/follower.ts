@@ -57,9 +57,12 @@ function append(state: State, message: AppendMessage): void {
   }
   const lastMatching = log.tryAppend(message.prevIndex, message.prevTerm, message.entries);
   if (lastMatching !== undefined) {
+    const { committed } = log;
     // After the last entry of this message the logs may still differ.
     log.commitTo(Math.min(message.commit, lastMatching));
-    accept(state, message.from, lastMatching);
+    // News of a commit needs no reply. A lost acknowledgement is repeated after the next heartbeat.
+    const isOnlyCommit = message.entries.length === 0 && log.committed > committed;
+    if (!isOnlyCommit || lastMatching !== state.acknowledged) accept(state, message.from, lastMatching);
     return;
   }
   const hint = log.findConflictByTerm(Math.min(message.prevIndex, log.last), message.prevTerm);
@@ -85,6 +88,8 @@ function heartbeat(state: State, message: HeartbeatMessage): void {
     );
   }
   state.log.commitTo(message.commit);
+  // The next append may be the leader's question about a lost acknowledgement.
+  state.acknowledged = 0;
   const { from, context, offer } = message;
   if (offer !== undefined) acceptOffer(state, offer);
   else state.outbox.send({ type: 'heartbeatReply', from: state.id, to: from, term: state.term, context });
@@ -108,6 +113,7 @@ function snapshot(state: State, { from, snapshot }: SnapshotMessage): void {
 
 function accept(state: State, to: bigint, index: LogIndex): void {
   const { id: from, term } = state;
+  state.acknowledged = index;
   state.outbox.sendAfterPersist({
     type: 'appendReply',
     from,

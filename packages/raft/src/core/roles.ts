@@ -79,5 +79,6 @@ function reset(state: State, term: Term): void {
   state.tracker.reset(state.log.last);
   state.reads.clear();
   state.offered = 0;
+  state.acknowledged = 0;
   state.offeredReads = [];
 }

@@ -47,6 +47,8 @@ export class State {
   offeredReads: ConfirmedRead[] = [];
   /** The highest offer of this term that this member has made as the leader, or has received as a follower. */
   offered: LogIndex = 0;
+  /** The index of this follower's last acknowledgement to its leader; 0 if there was none since a heartbeat. */
+  acknowledged: LogIndex = 0;
 
   term: Term = 0;
   vote: NodeId = NO_NODE;
