@@ -199,7 +199,7 @@ describe('a compaction', () => {
 
 describe('a compaction whose steps take time', () => {
   /** Each look at the clock takes a millisecond. Pauses are recorded, and end at once. */
-  async function openSlow(keys: number) {
+  async function openSlow(keys: number, compactionBatchLimit = 1e9) {
     const backend = await openMemoryBackend({ clock: new ManualClock(), commitIntervalMs: 1e9 });
     const rests: number[] = [];
     let nowMs = 0;
@@ -211,7 +211,7 @@ describe('a compaction whose steps take time', () => {
         return { cancel: () => clearImmediate(timer) };
       },
     });
-    const store = await MvccStore.open({ backend, clock, compactionBatchLimit: 1e9, compactionHashes: 1 });
+    const store = await MvccStore.open({ backend, clock, compactionBatchLimit, compactionHashes: 1 });
     for (let i = 0; i < 2 * keys; i++) store.put(`k${i % keys}`, fromLatin1('v'));
     rests.length = 0;
     return { store, rests };
@@ -232,10 +232,13 @@ describe('a compaction whose steps take time', () => {
     expect(rests).not.toEqual([]);
   });
 
-  it('does not rest while somebody waits for all compactions', async () => {
-    const { store, rests } = await openSlow(1000);
+  it('neither rests nor pauses while somebody waits for all compactions, and still lets others run', async () => {
+    const { store, rests } = await openSlow(1000, 10);
     store.compact(store.revision);
-    await store.compacted();
+    let [turns, isDone] = [0, false];
+    void store.compacted().then(() => (isDone = true));
+    for (; !isDone; turns++) await eventLoop();
     expect(rests).toEqual([]);
+    expect(turns).toBeGreaterThan(100);
   });
 });

@@ -18,7 +18,7 @@ export interface CompactorOptions {
   readonly metrics: MvccMetrics;
   /** Versions that these revisions show are not removed. */
   readonly pinned: PinnedRevisions;
-  /** Versions removed between two pauses, and the length of a pause. */
+  /** Versions removed between two pauses, and the length of a pause. There are none while somebody waits. */
   readonly batchLimit: number;
   readonly pauseMs: number;
 }
@@ -111,10 +111,9 @@ export class Compactor {
       next = rest;
       if (next === null) break;
       if (backend.pending.changes > MAX_PENDING_CHANGES) await backend.commit();
-      if (inBatch >= batchLimit) {
-        inBatch = 0;
-        await slices.yield(pauseMs, this.#closing.promise);
-      } else if (slices.isExpired) await slices.yield();
+      inBatch %= batchLimit;
+      if (inBatch === 0 && !slices.isHurried) await slices.yield(pauseMs, this.#closing.promise);
+      else if (slices.isExpired) await slices.yield();
     }
     markFinished(backend, revision);
     await backend.commit();

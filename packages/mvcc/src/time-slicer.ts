@@ -19,6 +19,7 @@ export class TimeSlicer {
   readonly #pause: PauseRead | undefined;
   #startedMs: number;
   #restsLeft = 0;
+  #isHurried = false;
 
   /** For work that is not urgent. Its rests delay it by two seconds at most. */
   static paced(clock: Clock): TimeSlicer {
@@ -39,8 +40,14 @@ export class TimeSlicer {
     return this.#clock.monotonic() - this.#startedMs >= (this.#restsLeft > 0 ? PACED.sliceMs : SLICE_MS);
   }
 
+  /** Whether somebody waits for the work. */
+  get isHurried(): boolean {
+    return this.#isHurried;
+  }
+
   /** Paced work takes no further rests. */
   hurry(): void {
+    this.#isHurried = true;
     this.#restsLeft = 0;
   }
 
