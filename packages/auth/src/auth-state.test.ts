@@ -1,5 +1,7 @@
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { AuthState } from './auth-state.js';
+import { AuthError } from './errors.js';
 
 function begun(): AuthState {
   const state = new AuthState();
@@ -126,4 +128,50 @@ it('a permission that was in use ends with a restored state that lacks it', () =
   read();
   state.restore({ ...without, revision: state.revision + 1 });
   expect(read).toThrow('no read permission');
+});
+
+it('a change concerns each user whose session it alters, and no user who has nothing to do with it', () => {
+  const [users, roles] = [['ann', 'bob'] as const, ['team', 'other', 'root'] as const];
+  const pair = { key: 'a', rangeEnd: 'b' };
+  const changes: Record<string, (state: AuthState, user: string, role: string) => void> = {
+    addUser: (state, user) => state.addUser(user, { noPassword: true }),
+    deleteUser: (state, user) => state.deleteUser(user),
+    changePassword: (state, user) => state.changePassword(user, '$plain$0$:b'),
+    grantRole: (state, user, role) => state.grantRole(user, role),
+    revokeRole: (state, user, role) => state.revokeRole(user, role),
+    addRole: (state, _, role) => state.addRole(role),
+    deleteRole: (state, _, role) => state.deleteRole(role),
+    grantPermission: (state, _, role) => state.grantPermission(role, { type: 'read', ...pair }),
+    revokePermission: (state, _, role) => state.revokePermission(role, pair),
+    toggle: (state) => (state.enabled ? state.disable() : state.enable()),
+    restore: (state) => state.restore({ ...begun().content(), revision: state.revision + 1 }),
+  };
+  const outcomeOf = (action: () => void): string => {
+    try {
+      action();
+      return 'ok';
+    } catch (error) {
+      if (!(error instanceof AuthError)) throw error;
+      return error.code;
+    }
+  };
+  const step = fc.tuple(fc.constantFrom(...Object.keys(changes)), fc.constantFrom(...users), fc.constantFrom(...roles));
+  return fc.assert(
+    fc.property(fc.array(step, { minLength: 20, maxLength: 40 }), (steps) => {
+      const state = begun();
+      state.addUser('bystander', { noPassword: true });
+      let concerned: string[] = [];
+      state.onChange((concerns) => (concerned = [...users, 'bystander'].filter(concerns)));
+      for (const [name, user, role] of steps) {
+        const { revision } = state;
+        const session = (each: string) =>
+          outcomeOf(() => state.checkSessionPermission({ user: each, revision }, 'read', { start: 'a', end: 'b' }));
+        const before = users.map(session);
+        concerned = [];
+        if (outcomeOf(() => changes[name]!(state, user, role)) !== 'ok') continue;
+        expect(concerned).toEqual(expect.arrayContaining(users.filter((each, i) => session(each) !== before[i])));
+        expect(concerned.includes('bystander')).toBe(name === 'toggle' || name === 'restore');
+      }
+    }),
+  );
 });

@@ -25,6 +25,11 @@ interface UserRights extends Readonly<Record<Access, readonly KeyRanges[]>> {
   readonly isRoot: boolean;
 }
 
+/** See {@link AuthState.onChange}. */
+type Concerns = (user: string) => boolean;
+
+const EVERYONE: Concerns = () => true;
+
 /**
  * Users, roles and permissions, with the semantics of etcd. Deterministic: the same calls in the same order result in the same state
  * on all members.
@@ -44,7 +49,9 @@ export class AuthState {
   readonly #store: AuthStore;
   /** The revision at which a user was created or got its password. For restored users, it is an upper bound. */
   readonly #credentialRevisions = new Map<string, number>();
-  readonly #listeners = new Set<() => void>();
+  readonly #listeners = new Set<(concerns: Concerns) => void>();
+  /** The users and roles that the current change has saved or removed. */
+  #touched = { users: new Set<string>(), roles: new Set<string>() };
 
   /** @param store receives every change; its content is passed to {@link restore} at the next start */
   constructor(store: AuthStore = noStore) {
@@ -68,13 +75,13 @@ export class AuthState {
     if (!isRoot(root)) throw new AuthError('ROOT_ROLE_MISSING', 'the user root does not have the role root');
     this.#enabled = true;
     synchronous(this.#store.saveState(true, this.#revision), 'AuthStore.saveState');
-    this.#notify();
+    this.#notify(EVERYONE);
   }
 
   disable(): void {
     if (!this.#enabled) return;
     this.#enabled = false;
-    this.#changed();
+    this.#changed(EVERYONE);
   }
 
   find(name: string): User | undefined {
@@ -108,6 +115,7 @@ export class AuthState {
     if (this.#enabled && name === ROOT) throw new AuthError('INVALID_MANAGEMENT', 'the user root is needed');
     this.user(name);
     this.#users.delete(name);
+    this.#touched.users.add(name);
     synchronous(this.#store.removeUser(name), 'AuthStore.removeUser');
     this.#changed();
   }
@@ -267,8 +275,12 @@ export class AuthState {
     this.checkPermission({ user: identity!.user, revision: this.#revision }, access, range);
   }
 
-  /** Calls `listener` synchronously after every change. @returns removes the listener */
-  onChange(listener: () => void): () => void {
+  /**
+   * Calls `listener` synchronously after every change. During the call, its argument tells whether the change may have
+   * altered the credentials or the permissions of a user.
+   * @returns removes the listener
+   */
+  onChange(listener: (concerns: (user: string) => boolean) => void): () => void {
     this.#listeners.add(listener);
     return () => void this.#listeners.delete(listener);
   }
@@ -292,7 +304,7 @@ export class AuthState {
       if (isUncertain || before.get(name)?.passwordHash !== passwordHash) this.#credentialRevisions.set(name, revision);
     }
     this.#rights.clear();
-    this.#notify();
+    this.#notify(EVERYONE);
   }
 
   /** Fills the cache. @returns undefined for an unknown user */
@@ -315,23 +327,32 @@ export class AuthState {
 
   #saveUser(user: User): void {
     this.#users.set(user.name, user);
+    this.#touched.users.add(user.name);
     synchronous(this.#store.saveUser(user), 'AuthStore.saveUser');
   }
 
   #saveRole(role: Role): void {
     this.#roles.set(role.name, role);
+    this.#touched.roles.add(role.name);
     synchronous(this.#store.saveRole(role), 'AuthStore.saveRole');
   }
 
-  #notify(): void {
-    for (const listener of this.#listeners) listener();
+  #notify(concerns: Concerns): void {
+    for (const listener of this.#listeners) listener(concerns);
   }
 
-  #changed(): void {
+  /** A deleted role concerns the users that had it, and those were saved. */
+  #takeConcerns(): Concerns {
+    const { users, roles } = this.#touched;
+    this.#touched = { users: new Set(), roles: new Set() };
+    return (name) => users.has(name) || (this.#users.get(name)?.roles.some((role) => roles.has(role)) ?? false);
+  }
+
+  #changed(concerns: Concerns = this.#takeConcerns()): void {
     this.#revision++;
     this.#rights.clear();
     synchronous(this.#store.saveState(this.#enabled, this.#revision), 'AuthStore.saveState');
-    this.#notify();
+    this.#notify(concerns);
   }
 }
 

@@ -25,6 +25,8 @@ export interface WatchStream {
   receive(take: (request: rpc.WatchRequest) => void | Promise<void>): Promise<void>;
   /** Authorization of the client: for new requests and, synchronously, for continuing ones. Both throw AuthError. */
   readonly admission: {
+    /** The caller, if it is known and `mustStill` depends on no other user. Changes of other users then cause no check. */
+    readonly by?: { readonly user: string } | undefined;
     admit<Request>(rule: AccessRule<Request>, request: Request): Promise<void>;
     mustStill<Request>(rule: AccessRule<Request>, request: Request): Synchronous<void>;
   };

@@ -39,10 +39,15 @@ it.each([
 });
 
 /** Serves one stream, and decodes what is written to it. */
-async function served({ hasWriteWith = false, refusal = (): string | undefined => undefined }) {
+async function served({
+  hasWriteWith = false,
+  refusal = (): string | undefined => undefined,
+  admission = { admit: async () => {}, mustStill() {} } as WatchStream['admission'],
+}) {
   const clock = new ManualClock();
   const store = await MvccStore.open({ backend: await openMemoryBackend({ clock }), clock });
-  const auth = { enabled: false, onChange() {} };
+  let changed: (concerns: (user: string) => boolean) => void;
+  const auth = { enabled: false, onChange: (listener: typeof changed) => (changed = listener) };
   const source = { store, auth, revision: () => store.revision, term: () => 1, memberId: 1n, clusterId: 1n };
   const options = { clock, random: new SeededRandom(1), events: noopCounter, streams: noopCounter, refusal };
   const sent: (rpc.WatchResponse & { copiedItself?: true })[] = [];
@@ -53,7 +58,7 @@ async function served({ hasWriteWith = false, refusal = (): string | undefined =
       take = given;
       return new Promise(() => {});
     },
-    admission: { admit: async () => {}, mustStill() {} },
+    admission,
     write: (response) =>
       sent.push('parts' in response ? rpc.WatchResponse.decode(concat(response.parts)) : response) > 0,
     drained: async () => {},
@@ -77,7 +82,11 @@ async function served({ hasWriteWith = false, refusal = (): string | undefined =
     store.put('a', Uint8Array.of(1));
     await new Promise(setImmediate);
   };
-  return { sent, create, put };
+  const changeUser = (name: string): void => {
+    auth.enabled = true;
+    changed((user) => user === name);
+  };
+  return { sent, create, put, changeUser };
 }
 
 it.each([true, false])('sends each event once (the stream has `writeWith`: %s)', async (hasWriteWith) => {
@@ -103,4 +112,21 @@ it('refuses further watchers with the reason, and keeps serving the others', asy
     { created: true, canceled: true, watchId: -1n, cancelReason: 'no memory' },
     { watchId: 0n, events: { length: 1 } },
   ]);
+});
+
+it.each([
+  [{ user: 'ann' }, [0, 2]],
+  [undefined, [2, 4]],
+])('checks the watchers of %o again only after a change that may concern them', async (by, expected) => {
+  let checks = 0;
+  const { create, changeUser } = await served({
+    admission: { by, admit: async () => {}, mustStill: () => void checks++ },
+  });
+  await create();
+  await create();
+  const counts = ['bob', 'ann'].map((name) => {
+    changeUser(name);
+    return checks;
+  });
+  expect(counts).toEqual(expected);
 });

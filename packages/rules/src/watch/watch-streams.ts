@@ -16,7 +16,7 @@ export interface WatchStreamsOptions extends Omit<WatchSessionOptions, 'encoder'
   readonly streams: { add(amount: number): void };
 }
 
-/** All watch streams of a member. They share encoded responses, and are checked again after changes of permissions. */
+/** All watch streams of a member. They share encoded responses, and are checked again after changes of their users. */
 export class WatchStreams {
   readonly #source: WatchSource;
   readonly #options: WatchStreamsOptions & WatchSessionOptions;
@@ -30,8 +30,11 @@ export class WatchStreams {
       watchIds: new WatchIdTable(),
       splitter: options.responsePerRevision === true ? new BatchSplitter(source) : undefined,
     };
-    source.auth.onChange(() => {
-      for (const session of this.#sessions) session.recheckPermissions();
+    source.auth.onChange((concerns) => {
+      for (const session of this.#sessions) {
+        const user = session.stream.admission.by?.user;
+        if (user === undefined || concerns(user)) session.recheckPermissions();
+      }
     });
   }
 
