@@ -75,7 +75,7 @@ export function createPeerGuard(context: StartContext, parts: PeerGuardParts): P
 
 /** @returns `undefined` if the member has published its client URLs before */
 function createLoneRestore(
-  { options, dependencies: { clock, logger, remote } }: StartContext,
+  { options, dependencies: { clock, logger, remote, silentSteps } }: StartContext,
   id: bigint,
   membership: Membership,
 ): LoneRestore | undefined {
@@ -83,6 +83,7 @@ function createLoneRestore(
   if (!isUnpublished()) return undefined;
   return new LoneRestore({
     ...{ clock, isUnpublished, logger: logger('cluster') },
+    silentSteps: silentSteps?.() ?? 0,
     named: otherNamedMembers(options),
     // Equal ids prove nothing: all machines that are restored with the default flags have the same ones.
     responds: (urls) =>

@@ -70,6 +70,8 @@ export interface MemberPorts {
   connect(options: PeerOptions): PeerTransportPort;
   /** Requests to other members that are not raft messages. */
   readonly remote: PeerClientPort;
+  /** Must return for how many steps of a `SilenceCounter` nobody has called the peer address. Valid until `connect`. */
+  readonly silentSteps?: () => number;
   /** Asks whether another member serves clients. Must never reject. Absent if clients have no connections to refuse. */
   readonly servesClients?: (member: ClusterMember) => Promise<boolean>;
   /** Asks a member whose status lacks it; may reject. Absent if all members are of this release. */

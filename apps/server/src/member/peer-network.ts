@@ -10,6 +10,7 @@ import { RefusedPeers } from '../observability/refused-peers.js';
 import type { ServerMetrics } from '../observability/server-metrics.js';
 import { PeerClient } from '../peers/peer-client.js';
 import { PeerHttpClient } from '../peers/peer-http-client.js';
+import { SilenceCounter } from '../recovery/silence-counter.js';
 import type { PeerOptions, PeerTransportPort } from './dependencies.js';
 
 /** Added to the election timeout for establishing a connection to a peer, as in etcd. */
@@ -36,6 +37,7 @@ export class PeerNetwork {
   #admission: PeerOptions['admission'] | undefined;
   /** Each answers a request that waits for raft. */
   readonly #held = new Set<() => void>();
+  readonly #silence = new SilenceCounter(systemClock);
 
   constructor(options: ServerOptions, logger: ServerLogger, metrics: ServerMetrics, dialer: Dialer) {
     this.#options = options;
@@ -68,6 +70,7 @@ export class PeerNetwork {
       limits: { dialMs: DIAL_MS + electionMs, readMs: raftReadTimeoutMs, writeMs: raftWriteTimeoutMs },
     });
     this.#transport = transport;
+    this.#silence.stop();
     this.#clusterId = options.clusterId;
     this.#admission = options.admission;
     // The caller starts raft first, synchronously.
@@ -83,6 +86,16 @@ export class PeerNetwork {
     return sinceMs === undefined ? undefined : systemClock.monotonic() - sinceMs;
   }
 
+  /** See `MemberDependencies.silentSteps`. */
+  silentSteps(): number {
+    return this.#held.size > 0 ? 0 : this.#silence.steps;
+  }
+
+  close(): void {
+    this.#silence.stop();
+    this.remote.close();
+  }
+
   /** @see Dialer.requireName */
   requireName(name: string): void {
     this.#dialer.requireName(name);
@@ -95,6 +108,7 @@ export class PeerNetwork {
 
   /** Handles a request to the peer address. @returns false if it is for another handler */
   take(request: IncomingMessage, response: ServerResponse): boolean {
+    this.#silence.noteCall();
     if (this.#transport?.handle(request, response) === true) return true;
     if (this.#member !== undefined) return false;
     // Members that bootstrap a cluster ask each other for other paths, and must not wait.
@@ -116,6 +130,7 @@ export class PeerNetwork {
   #hold(request: IncomingMessage, response: ServerResponse): void {
     const forget = (): void => {
       timer.cancel();
+      this.#silence.noteCall();
       this.#held.delete(answer);
     };
     const answer = (): void => {

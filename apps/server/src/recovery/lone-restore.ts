@@ -6,10 +6,10 @@
 import type { PeerRole } from '@kontiki/cluster';
 import { withReason } from '@kontiki/daemon/log';
 import { type Clock, type Logger, pause } from '@kontiki/std';
+import { STEP_MS } from './silence-counter.js';
 
-const STEP_MS = 250;
 const STEPS_PER_PROBE = 4;
-/** Members dial a missing peer at least once a second. Time is counted in steps, so that a stall is not silence. */
+/** Members dial a missing peer at least once a second. */
 const SILENT_STEPS = 8;
 /** After another cluster was seen, or while one calls that may be electing a leader. */
 const SETTLING_STEPS = 20;
@@ -20,6 +20,8 @@ export interface LoneRestoreOptions {
   readonly logger: Pick<Logger, 'warn'>;
   /** The peer URLs of each other member that the flags name. */
   readonly named: readonly (readonly string[])[];
+  /** For which nobody had called the peer address when the member began to run. */
+  readonly silentSteps: number;
   /** Whether a member of any cluster responds. Must resolve within a few seconds, and never reject. */
   responds(peerUrls: readonly string[]): Promise<boolean>;
   /** Must become false if the log shows that the member has published its client URLs in an earlier run. */
@@ -33,13 +35,15 @@ export class LoneRestore {
   /** The peer URLs at which another cluster was seen since the last log line. */
   readonly #seenAt = new Set<string>();
   #step = 0;
-  #endStep: number = SILENT_STEPS;
+  #endStep: number;
   #nextLogStep = 0;
   #hasRival = false;
   #isOver = false;
 
   constructor(options: LoneRestoreOptions) {
     this.#options = options;
+    // Named members were not probed in that time. A request that has just arrived is handled within the first step.
+    this.#endStep = Math.max(1, SILENT_STEPS - (options.named.length === 0 ? options.silentSteps : 0));
   }
 
   /** Whether the check is still to be passed. No peer can belong to this member's cluster until then. */

@@ -43,7 +43,7 @@ export function openPeerNetwork(
   { tls, listeners, frontends }: Network,
 ): PeerSide {
   const peerNetwork = new PeerNetwork(options, logger, metrics, createDialer(tls.peer, options.member.dialFrom));
-  onStop(async () => peerNetwork.remote.close());
+  onStop(async () => peerNetwork.close());
   const routes = new Map<string, HttpHandler>();
   const server = frontends.openHttp({
     routes,
