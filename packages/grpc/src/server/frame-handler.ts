@@ -11,7 +11,8 @@ import type { GrpcLimits } from '../limits/limits.js';
 import type { CallInfo, Method } from '../method.js';
 import type { CallTable } from './call-table.js';
 import type { ConnectionTimeouts } from './connection-timeouts.js';
-import { metadataOf, parseRequestHeaders, type RequestHead } from './request-headers.js';
+import { RequestHeadParser } from './request-head-parser.js';
+import { metadataOf, type RequestHead } from './request-headers.js';
 import type { ResponseSender } from './response-sender.js';
 
 /**
@@ -65,7 +66,8 @@ export class FrameHandler implements FrameSink {
     this.#timeouts = host.timeouts;
     this.#window = new ReceiveWindow(limits.connectionWindowBytes);
     this.#headerBlocks = new HeaderBlockAssembler(limits);
-    this.#headerReader = new HeaderBlockReader((fields) => parseRequestHeaders(fields, methods), limits);
+    const heads = new RequestHeadParser(methods);
+    this.#headerReader = new HeaderBlockReader((fields) => heads.parse(fields), limits);
   }
 
   /** See `AcceptOptions.onFirstCall`. */

@@ -120,6 +120,30 @@ export function parseRequestHeaders(
   };
 }
 
+/**
+ * A short way to the result of {@link parseRequestHeaders}. Fields are compared as objects, which the HPACK table
+ * returns again: a comparison of their text would take longer the more of a guessed token is right.
+ * @returns `undefined` unless the fields are those of `known`, except for the values of valid timeouts
+ */
+export function withOtherTimeout(known: RequestHead, fields: readonly Field[]): RequestHead | undefined {
+  if (known.rejection !== undefined || known.fields.length !== fields.length) return undefined;
+  let { listBytes } = known;
+  let timeoutMs = Number.POSITIVE_INFINITY;
+  for (let i = 0; i < fields.length; i++) {
+    const field = fields[i]!;
+    const before = known.fields[i]!;
+    if (before.name !== 'grpc-timeout') {
+      if (field !== before) return undefined;
+      continue;
+    }
+    const parsed = field.name === before.name && parseTimeout(field.value);
+    if (typeof parsed !== 'number' || parsed < MIN_TIMEOUT_MS) return undefined;
+    timeoutMs = Math.min(timeoutMs, parsed);
+    listBytes += field.value.length - before.value.length;
+  }
+  return { ...known, fields, listBytes, timeoutMs };
+}
+
 /** @see CallInfo.metadata */
 export function metadataOf(head: RequestHead, name: string): string | undefined {
   for (const field of head.fields) {

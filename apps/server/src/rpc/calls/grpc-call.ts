@@ -50,6 +50,5 @@ export class GrpcCall implements Call {
 }
 
 function isAscii(text: string): boolean {
-  for (let i = 0; i < text.length; i++) if (text.charCodeAt(i) > 0x7f) return false;
-  return true;
+  return Buffer.byteLength(text) === text.length;
 }
