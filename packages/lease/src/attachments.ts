@@ -58,6 +58,8 @@ export class Attachments {
 
   /** No effect if the key is not attached. */
   detach(key: string): void {
+    // Each put comes here, and even an empty map would hash its key.
+    if (this.#leaseOf.size === 0) return;
     const id = this.#leaseOf.get(key);
     if (id === undefined) return;
     this.#leaseOf.delete(key);

@@ -136,6 +136,7 @@ class Deletes {
   }
 
   cover(key: string): boolean {
+    if (this.#list.length === 0) return false;
     if (this.#points.has(key)) return true;
     for (const _ of this.#ranges.stab(key)) return true;
     return false;

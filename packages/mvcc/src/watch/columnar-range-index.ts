@@ -60,7 +60,9 @@ export class ColumnarRangeIndex {
 
   /** Calls `visit` with every row whose range contains the key. `visit` must not change the index. */
   forEachAt(key: Key, visit: (row: number) => void): void {
-    for (let row = this.#byKey.get(key) ?? NO_ROW; row !== NO_ROW; row = this.#left[row]!) visit(row);
+    // Even an empty map would hash the key.
+    const first = this.#byKey.size === 0 ? undefined : this.#byKey.get(key);
+    for (let row = first ?? NO_ROW; row !== NO_ROW; row = this.#left[row]!) visit(row);
     this.#visitAt(this.#root, key, visit);
   }
 
