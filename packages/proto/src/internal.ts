@@ -7,7 +7,7 @@
 export { jsonValues } from './json/parse.js';
 export { methodsByHttpPath } from './json/routes.js';
 export { messagesOf } from './json/schema.js';
-export { entrySize, writeEntry } from './preencoded/entry.js';
+export { entrySize, writeEntry, writeEntryHead } from './preencoded/entry.js';
 export { KeepAliveResponseFields } from './preencoded/keep-alive-response.js';
 export type { EncodedOperation, Proposer } from './preencoded/operation.js';
 export { maxEntryBytes, writeOperation } from './preencoded/operation.js';

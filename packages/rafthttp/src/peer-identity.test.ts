@@ -16,7 +16,11 @@ it('accepts neither a stream nor a removal from a server of another cluster', as
     requests++;
     const message = request.url?.includes('message') === true;
     response.writeHead(message ? 200 : 410);
-    response.end(message ? new MessageEncoder().encode({ type: 'timeoutNow', from: 2n, to: 1n, term: 1 }) : 'removed');
+    response.end(
+      message
+        ? Buffer.concat(new MessageEncoder().encode({ type: 'timeoutNow', from: 2n, to: 1n, term: 1 }))
+        : 'removed',
+    );
   });
   other.listen(0, '127.0.0.1');
   await once(other, 'listening');

@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events';
 import type { Socket } from 'node:net';
 import type { EndpointUrl } from '@kontiki/daemon/flags';
-import { noopCounter } from '@kontiki/std';
+import { concat, noopCounter } from '@kontiki/std';
 import { expect, it } from 'vitest';
 import { type Dialer, type OnRead, peerUrls, plainDialer, UrlPicker } from './dial.js';
 import { StreamReader } from './stream-reader.js';
@@ -180,12 +180,12 @@ it('reads until the timeout', async () => {
     await clock.advance(4000);
     socket.receive(encoder.linkHeartbeat());
   }
-  socket.receive(encoder.encode({ type: 'timeoutNow', from: 2n, to: 1n, term: 3 }));
+  socket.receive(concat(encoder.encode({ type: 'timeoutNow', from: 2n, to: 1n, term: 3 })));
   expect([news, context.received.length]).toEqual([['up'], 1]);
   await clock.advance(5000);
   expect([news, socket.destroyed]).toEqual([['up', 'silent: read timeout'], true]);
   // Late bytes of a closed stream are ignored.
-  socket.receive(encoder.encode({ type: 'timeoutNow', from: 2n, to: 1n, term: 3 }));
+  socket.receive(concat(encoder.encode({ type: 'timeoutNow', from: 2n, to: 1n, term: 3 })));
   expect(context.received.length).toBe(1);
   reader.stop();
 });

@@ -7,6 +7,7 @@ export interface StreamRequestEvents {
   /** The connection, including TLS, is established. */
   onConnect(): void;
   onResponse(head: ResponseHead): void;
+  /** The bytes are valid only during the call. */
   onData(bytes: Uint8Array): void;
   /** The response is complete. */
   onEnd(): void;
@@ -44,11 +45,8 @@ export function requestStream(
     onEnd: () => events.onEnd(),
   });
   const socket = connect((length, buffer) => {
-    // Decoded entries are views of the bytes, and stay in the log. In Node's pool, each would keep its whole slab alive.
-    const bytes = Buffer.allocUnsafeSlow(length);
-    bytes.set(buffer.subarray(0, length));
     try {
-      parser.push(bytes);
+      parser.push(buffer.subarray(0, length));
     } catch (error) {
       socket.destroy(error as Error);
     }

@@ -1,11 +1,12 @@
 import { hexId } from '@kontiki/cluster';
 import type { Message } from '@kontiki/raft';
-import { assert, concat, type Timer } from '@kontiki/std';
+import { assert, type Timer } from '@kontiki/std';
 import type { PeerContext } from './context.js';
 import type { EndlessResponse } from './endless-response.js';
 import type { Traffic } from './metrics.js';
 import type { StreamKind } from './stream-reader.js';
 import { Watchdog } from './watchdog.js';
+import { ByteQueue } from './wire/byte-queue.js';
 import { estimateBytes } from './wire/codec.js';
 import type { FrameEncoder } from './wire/frames.js';
 
@@ -41,7 +42,7 @@ export class StreamWriter<M extends Message> {
   #waiting: M[] = [];
   #waitingBytes = 0;
   /** Encoded bytes that are not written yet. */
-  #unwritten: Uint8Array | undefined;
+  #unwritten: ByteQueue = new ByteQueue();
   /** The socket accepts no more bytes until `drain`. */
   #isFull = false;
   /** Whether anything was written since the last keepalive interval. */
@@ -100,31 +101,24 @@ export class StreamWriter<M extends Message> {
   flush(): void {
     const response = this.#response;
     while (response !== undefined && response === this.#response && !this.#isFull) {
-      const bytes = (this.#unwritten ??= this.#encode());
-      if (bytes === undefined) return;
-      const chunk = bytes.length <= CHUNK_BYTES ? bytes : bytes.subarray(0, CHUNK_BYTES);
-      this.#unwritten = chunk === bytes ? undefined : bytes.subarray(CHUNK_BYTES);
-      this.#write(response, chunk);
+      this.#encode();
+      if (this.#unwritten.length === 0) return;
+      this.#write(response, this.#unwritten.take(Math.min(this.#unwritten.length, CHUNK_BYTES))!);
     }
   }
 
   /** Encodes waiting messages until there is a full chunk. */
-  #encode(): Uint8Array | undefined {
-    if (this.#waiting.length === 0) return undefined;
-    const frames: Uint8Array[] = [];
-    let bytes = 0;
+  #encode(): void {
     let count = 0;
-    while (count < this.#waiting.length && bytes < CHUNK_BYTES) {
+    while (count < this.#waiting.length && this.#unwritten.length < CHUNK_BYTES) {
       const message = this.#waiting[count++]!;
-      const frame = this.#encoder!.encode(message);
+      for (const part of this.#encoder!.encode(message)) this.#unwritten.push(part);
       this.#waitingBytes -= estimateBytes(message);
-      bytes += frame.length;
-      frames.push(frame);
     }
+    if (count === 0) return;
     if (count === this.#waiting.length) this.#waiting = [];
     else this.#waiting.splice(0, count);
     assert(this.#waiting.length > 0 || this.#waitingBytes === 0, 'a message has changed while it waited');
-    return frames.length === 1 ? frames[0]! : concat(frames);
   }
 
   #write(response: EndlessResponse, bytes: Uint8Array): void {
@@ -146,7 +140,7 @@ export class StreamWriter<M extends Message> {
     const idle = !this.#hasWritten && !this.#isFull;
     this.#hasWritten = false;
     if (idle && this.#response !== undefined) {
-      assert(this.#unwritten === undefined, 'a keepalive would be written into the middle of a frame');
+      assert(this.#unwritten.length === 0, 'a keepalive would be written into the middle of a frame');
       this.#write(this.#response, this.#encoder!.linkHeartbeat());
       this.#hasWritten = false;
     }
@@ -162,10 +156,10 @@ export class StreamWriter<M extends Message> {
     this.#heartbeat?.cancel();
     this.#watchdog.stop();
     this.#isFull = false;
-    const lost = this.#waiting.length + (this.#unwritten === undefined ? 0 : 1);
+    const lost = this.#waiting.length + Math.min(this.#unwritten.length, 1);
     this.#waiting = [];
     this.#waitingBytes = 0;
-    this.#unwritten = undefined;
+    this.#unwritten = new ByteQueue();
     if (isFlushed) this.#finish(response);
     else response.destroy();
     logger.info('stream to remote peer ended', { stream: kind, 'remote-peer-id': hexId(peer), reason });

@@ -12,7 +12,12 @@ const MAX = 10_000;
 
 function decodeAll(decoder: FrameDecoder, chunks: readonly Uint8Array[]): (Message | undefined)[] {
   const found: (Message | undefined)[] = [];
-  for (const chunk of chunks) decoder.push(chunk, (one) => found.push(one));
+  for (const chunk of chunks) {
+    // As the buffer of a socket is.
+    const reused = new Uint8Array(chunk);
+    decoder.push(reused, (one) => found.push(one));
+    reused.fill(0xee);
+  }
   return found;
 }
 
@@ -50,7 +55,7 @@ describe('the message stream', () => {
     fc.assert(
       fc.property(fc.array(message, { maxLength: 5 }), places, (sent, at) => {
         const encoder = new MessageEncoder();
-        const bytes = concat(sent.flatMap((one) => [encoder.encode(one), encoder.linkHeartbeat()]));
+        const bytes = concat(sent.flatMap((one) => [concat(encoder.encode(one)), encoder.linkHeartbeat()]));
         expect(decodeAll(new MessageDecoder(MAX), cut(bytes, at))).toEqual(sent);
       }),
     ));
@@ -79,7 +84,7 @@ describe('the append stream', () => {
     fc.assert(
       fc.property(history, places, (sent, at) => {
         const encoder = new AppendEncoder();
-        const bytes = concat(sent.flatMap((one) => [encoder.linkHeartbeat(), encoder.encode(one)]));
+        const bytes = concat(sent.flatMap((one) => [encoder.linkHeartbeat(), concat(encoder.encode(one))]));
         expect(decodeAll(new AppendDecoder(1n, 2n, MAX), cut(bytes, at))).toEqual(sent);
       }),
     ));
@@ -105,10 +110,10 @@ describe('the append stream', () => {
   it('transmits the same appends, split at each position', () => {
     const encoder = new AppendEncoder();
     const bytes = concat([
-      encoder.encode(first),
-      encoder.encode(second),
+      concat(encoder.encode(first)),
+      concat(encoder.encode(second)),
       encoder.linkHeartbeat(),
-      encoder.encode(first),
+      concat(encoder.encode(first)),
     ]);
     for (let at = 0; at <= bytes.length; at++) {
       expect(decodeAll(new AppendDecoder(1n, 2n, MAX), cut(bytes, [at]))).toEqual([first, second, first]);
@@ -119,14 +124,14 @@ describe('the append stream', () => {
 
   it('is compact for consecutive appends', () => {
     const encoder = new AppendEncoder();
-    expect(encoder.encode(first)[0]).toBe(2);
-    const hex = Buffer.from(encoder.encode(second)).toString('hex');
+    expect(concat(encoder.encode(first))[0]).toBe(2);
+    const hex = Buffer.from(concat(encoder.encode(second))).toString('hex');
     const parts = ['01', '0000000000000001', '000000000000000a', '08001003180822020203', '0000000000000007'];
     expect(hex).toBe(parts.join(''));
     expect([...encoder.linkHeartbeat()]).toEqual([0]);
     // An append in another term or after a gap is sent in full.
-    expect(encoder.encode({ ...second, term: 4, prevIndex: 8, entries: [] })[0]).toBe(2);
-    expect(encoder.encode({ ...second, term: 4, prevIndex: 9, prevTerm: 4, entries: [] })[0]).toBe(2);
+    expect(concat(encoder.encode({ ...second, term: 4, prevIndex: 8, entries: [] }))[0]).toBe(2);
+    expect(concat(encoder.encode({ ...second, term: 4, prevIndex: 9, prevTerm: 4, entries: [] }))[0]).toBe(2);
   });
 
   it('encodes a frame once for all followers that get the same entries', () => {
@@ -138,13 +143,16 @@ describe('the append stream', () => {
     const next: AppendMessage = { ...second, prevIndex: 8, entries: [{ ...second.entries[0]!, index: 9 }] };
     const later = [next, { ...next, prevIndex: 9, entries: [] }, { ...next, prevIndex: 9, entries: [], commit: 8 }];
     const decoder = begun();
-    expect(decodeAll(decoder, [frame, ...later.map((message) => one.encode(message))])).toEqual([second, ...later]);
+    expect(decodeAll(decoder, [...frame, ...later.flatMap((message) => one.encode(message))])).toEqual([
+      second,
+      ...later,
+    ]);
   });
 
   const number = (value: number): Uint8Array => Uint8Array.of(0, 0, 0, 0, 0, 0, value >> 8, value & 255);
   const begun = (): AppendDecoder => {
     const decoder = new AppendDecoder(1n, 2n, MAX);
-    decoder.push(new AppendEncoder().encode(first), () => {});
+    decoder.push(concat(new AppendEncoder().encode(first)), () => {});
     return decoder;
   };
   const entry = (Index: number, Term: number): Uint8Array => {
@@ -164,7 +172,10 @@ describe('the append stream', () => {
     [
       'a message that is no append',
       begun,
-      concat([Uint8Array.of(2), new MessageEncoder().encode({ type: 'timeoutNow', from: 1n, to: 2n, term: 4 })]),
+      concat([
+        Uint8Array.of(2),
+        concat(new MessageEncoder().encode({ type: 'timeoutNow', from: 1n, to: 2n, term: 4 })),
+      ]),
     ],
     ['a commit index no number holds', begun, concat([Uint8Array.of(1), number(0), new Uint8Array(8).fill(255)])],
   ])('ends at %s', (_, start, bytes) => {
@@ -176,7 +187,7 @@ describe('the append stream', () => {
 
   it('ends if the entries together are too long', () => {
     const decoder = new AppendDecoder(1n, 2n, 100);
-    decoder.push(new AppendEncoder().encode(first), () => {});
+    decoder.push(concat(new AppendEncoder().encode(first)), () => {});
     const many = Array.from({ length: 10 }, (_, i) => entry(8 + i, 3));
     expect(() => decodeAll(decoder, [Uint8Array.of(1), number(10), ...many])).toThrow(
       expect.objectContaining({ code: 'FRAME_TOO_LARGE' }),
@@ -190,7 +201,7 @@ describe('the append stream', () => {
         fc.array(fc.tuple(fc.nat(), fc.integer({ min: 0, max: 255 })), { maxLength: 3 }),
         (sent, damage) => {
           const encoder = new AppendEncoder();
-          const bytes = concat(sent.map((one) => encoder.encode(one)));
+          const bytes = concat(sent.map((one) => concat(encoder.encode(one))));
           for (const [at, byte] of damage) bytes[at % bytes.length] = byte;
           try {
             decodeAll(new AppendDecoder(1n, 2n, MAX), [bytes]);
@@ -206,5 +217,35 @@ describe('the append stream', () => {
 it('an append whose entries do not follow its previous index is not encoded', () => {
   const entries = [6, 8].map((index) => ({ kind: 'normal', term: 1, index, data: new Uint8Array(0) }) as const);
   const gapped = { type: 'append', from: 1n, to: 2n, term: 1, prevIndex: 5, prevTerm: 1, commit: 0, entries } as const;
-  expect(() => new AppendEncoder().encode(gapped)).toThrow('do not follow its previous index');
+  expect(() => concat(new AppendEncoder().encode(gapped))).toThrow('do not follow its previous index');
 });
+
+it('both streams transmit long entries, split at any position, and the append stream does not copy the longest', () =>
+  fc.assert(
+    fc.property(fc.array(fc.constantFrom(0, 9, 32_750, 40_000, 131_072), { maxLength: 4 }), places, (lengths, at) => {
+      const first = { type: 'append', from: 1n, to: 2n, term: 1, prevIndex: 0, prevTerm: 0, commit: 0 } as const;
+      const entries = lengths.map((length, i) => {
+        const data = new Uint8Array(length).map((_, k) => (k * (i + 1)) % 251);
+        return { kind: 'normal', term: 1, index: i + 1, data } as const;
+      });
+      const sent = [
+        { ...first, entries: entries.slice(0, 1) },
+        { ...first, prevIndex: 1, prevTerm: 1, entries: entries.slice(1) },
+      ];
+      for (const [encoder, decoder] of [
+        [new AppendEncoder(), new AppendDecoder(1n, 2n, 2 ** 20)],
+        [new MessageEncoder(), new MessageDecoder(2 ** 20)],
+      ] as const) {
+        const parts = sent.flatMap((one) => encoder.encode(one));
+        expect(decodeAll(decoder, cut(concat(parts), at)).map(withText)).toEqual(sent.map(withText));
+        const longest = entries.slice(1).filter(({ data }) => data.length === 131_072);
+        if (encoder instanceof AppendEncoder) expect(longest.every(({ data }) => parts.includes(data))).toBe(true);
+      }
+    }),
+    { numRuns: 30 },
+  ));
+
+function withText(one: Message | undefined) {
+  const { entries, ...rest } = one as AppendMessage;
+  return { ...rest, entries: entries.map((entry) => ({ ...entry, data: Buffer.from(entry.data).toString('hex') })) };
+}

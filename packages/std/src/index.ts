@@ -81,6 +81,7 @@ export {
 } from './kinds.js';
 export { LargeMap, LargeSet } from './large-map.js';
 export { type LogFields, type Logger, noopLogger } from './logger.js';
+export { allocateWithMargins, withMargins } from './margins.js';
 export { messageOf } from './message-of.js';
 export { type Counter, type Gauge, type Histogram, noopCounter, noopGauge, noopHistogram } from './metrics.js';
 export { PagedArray } from './paged-array.js';

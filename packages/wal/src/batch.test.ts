@@ -10,7 +10,7 @@ const records = fc.array(
   fc.record({
     type: fc.constantFrom(0, 1, 2, 3, 5, 200),
     data: fc.oneof(
-      { weight: 19, arbitrary: fc.uint8Array({ maxLength: 50 }) },
+      { weight: 6, arbitrary: fc.uint8Array({ maxLength: 50 }) },
       {
         weight: 1,
         arbitrary: fc.integer({ min: 32_760, max: 32_780 }).map((length) => new Uint8Array(length).fill(length & 0xff)),
@@ -20,9 +20,10 @@ const records = fc.array(
   { maxLength: 6 },
 );
 
-/** The same record, with a function that writes it. */
-function writing({ type, data }: WalRecord): WalRecordWriter {
-  return { type, byteLength: data.length, writeTo: (into, at) => into.set(data, at) };
+/** The same record, with a function that writes it, or only so many of its first bytes. */
+function writing({ type, data }: WalRecord, headBytes?: number): WalRecordWriter {
+  const [head, tail] = [data.subarray(0, headBytes), headBytes === undefined ? undefined : data.subarray(headBytes)];
+  return { type, byteLength: data.length, ...(tail && { tail }), writeTo: (into, at) => into.set(head, at) };
 }
 
 describe('an encoded batch', () => {
@@ -33,8 +34,11 @@ describe('an encoded batch', () => {
         fc.array(records, { maxLength: 4 }),
         fc.integer({ min: 0, max: 0xffff_ffff }),
         fc.constantFrom('before' as const, 'after' as const, 'none' as const),
-        (groups, chain, marks) => {
-          const appended = groups.map((group) => group.map((one, i) => (i % 2 === 0 ? one : writing(one))));
+        fc.nat(16),
+        (groups, chain, marks, headBytes) => {
+          const appended = groups.map((group) =>
+            group.map((one, i) => (i % 3 === 0 ? one : writing(one, i % 3 === 1 ? undefined : headBytes))),
+          );
           const encoded = encoder.encode(appended, chain, marks);
           const bytes = concat(encoded.chunks);
           expect(encoded.bytes).toBe(bytes.length);
@@ -68,6 +72,8 @@ describe('an encoded batch', () => {
     const { chunks } = encoder.encode([[small, large], [small]], 0, 'none');
     expect(chunks).toHaveLength(3);
     expect(chunks[1]).toBe(large.data);
+    const withTail = writing(large, 10);
+    expect(encoder.encode([[withTail]], 0, 'none').chunks[1]).toBe(withTail.tail);
     expect(encoder.encode([], 0, 'none')).toEqual({ chunks: [], bytes: 0, chain: 0 });
   });
 

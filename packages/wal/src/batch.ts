@@ -1,10 +1,9 @@
-import { assert, checkBytes, crc32c, synchronous } from '@kontiki/std';
+import { assert, checkBytes, crc32c, EMPTY, synchronous } from '@kontiki/std';
 import {
   aligned,
   CRC_TYPE,
   dataOffset,
   frameBytes,
-  HEAD_BYTES_MAX,
   lengthOf,
   type NewRecord,
   SYNC_MARKER_BYTES,
@@ -38,7 +37,7 @@ export class BatchEncoder {
     let space = 2 * SYNC_MARKER_BYTES;
     for (const records of groups) {
       for (const record of records) {
-        space += largeData(record) === undefined ? frameBytes(record) : aligned(HEAD_BYTES_MAX) + 8;
+        space += frameBytes(record) - uncopiedBytes(tailOf(record));
       }
     }
     const buffer = this.#buffer(space);
@@ -51,25 +50,23 @@ export class BatchEncoder {
       for (const record of records) {
         const { type } = record;
         const length = lengthOf(record);
-        const large = largeData(record);
+        const tail = tailOf(record);
+        const uncopied = uncopiedBytes(tail);
         // Frames start at multiples of 8 in the file, so the padding can be computed within the frame.
         const start = at;
-        let frame: number;
-        if (large === undefined) {
-          const offset = dataOffset(start, type, length);
-          if ('data' in record) buffer.set(record.data, offset);
-          else synchronous(record.writeTo(buffer, offset), 'writeTo');
-          crc = crc32c(buffer, crc, offset, offset + length);
-          const head = writeFrameHeader(buffer, start, type, crc, length);
-          if (head < offset) buffer.copyWithin(head, offset, offset + length);
-          at = head + length;
-          frame = at - start;
-        } else {
-          crc = crc32c(large, crc);
-          at = writeFrameHeader(buffer, start, type, crc, length);
-          frame = at - start + length;
-          chunks.push(buffer.subarray(from, at), large);
-          bytes += at - from + length;
+        const offset = dataOffset(start, type, length);
+        const end = offset + length - uncopied;
+        if (!('data' in record)) synchronous(record.writeTo(buffer, offset), 'writeTo');
+        if (uncopied === 0) buffer.set(tail, end - tail.length);
+        crc = crc32c(buffer, crc, offset, end);
+        if (uncopied > 0) crc = crc32c(tail, crc);
+        const head = writeFrameHeader(buffer, start, type, crc, length);
+        if (head < offset) buffer.copyWithin(head, offset, end);
+        at = head + end - offset;
+        const frame = at - start + uncopied;
+        if (uncopied > 0) {
+          chunks.push(buffer.subarray(from, at), tail);
+          bytes += at - from + uncopied;
           from = at;
         }
         for (let padding = aligned(frame) - frame; padding > 0; padding--) buffer[at++] = 0;
@@ -88,9 +85,12 @@ export class BatchEncoder {
   }
 }
 
-/** The data of a record if it is written without copying. */
-function largeData(record: NewRecord): Uint8Array | undefined {
-  return 'data' in record && record.data.length >= LARGE_BYTES ? record.data : undefined;
+function tailOf(record: NewRecord): Uint8Array {
+  return 'data' in record ? record.data : (record.tail ?? EMPTY);
+}
+
+function uncopiedBytes({ length }: Uint8Array): number {
+  return length >= LARGE_BYTES ? length : 0;
 }
 
 export function assertWritable(record: NewRecord): void {

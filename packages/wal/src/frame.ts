@@ -25,7 +25,9 @@ export interface WalRecord {
 export interface WalRecordWriter {
   readonly type: number;
   readonly byteLength: number;
-  /** Must write exactly `byteLength` bytes from `at` on, the same in every call. Must not throw. */
+  /** The end of the data, which `byteLength` includes. It is not copied if it is long. */
+  readonly tail?: Uint8Array;
+  /** Must write exactly the bytes before the tail from `at` on, the same in every call. Must not throw. */
   writeTo(into: Uint8Array, at: number): Synchronous<void>;
 }
 

@@ -3,6 +3,7 @@ import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { OperationView } from '@kontiki/proto/internal';
 import { type ProposalBatch, RaftError } from '@kontiki/raft';
+import { allocateWithMargins } from '@kontiki/std';
 import { describe, expect, it } from 'vitest';
 import { NO_FIELDS, type Waiter } from '../apply/waiter.js';
 import { Operations } from './operations.js';
@@ -50,6 +51,20 @@ describe('operations', () => {
     apply(entries);
     expect(outcomes).toEqual(['a 0', 'b 1', 'c 2']);
     expect([operations.pending, ...batches.map(({ settled }) => settled)]).toEqual([1, true, false]);
+  });
+
+  it.each(['ann', 'x'.repeat(300)])('of a long request give the same entry with and without margins', (user) => {
+    const content = new Uint8Array(20_000).map((_, i) => i % 251);
+    const body = allocateWithMargins(content.length);
+    body.set(content);
+    const [built, copied] = [body, content].map((each) => {
+      const { operations, batches } = start();
+      operations.submit('put', each, { applied() {}, failed() {} }, { user, revision: 3 });
+      return batches[0]!.take()[0]!;
+    });
+    expect(Buffer.compare(built!, copied!)).toBe(0);
+    expect(Buffer.compare(body, content)).toBe(0);
+    expect(built!.buffer === body.buffer).toBe(user === 'ann');
   });
 
   it('are abandoned when all of their clients have cancelled', () => {

@@ -1,6 +1,7 @@
 import type { Identity } from '@kontiki/auth';
 import { type EncodedOperation, maxEntryBytes, writeOperation } from '@kontiki/proto/internal';
 import type { ProposalBatch, RaftError } from '@kontiki/raft';
+import { varintSize, withMargins } from '@kontiki/std';
 import type { Waiter } from '../apply/waiter.js';
 import { ServerError } from '../errors.js';
 import { lowOf, type RequestIds } from './request-ids.js';
@@ -54,7 +55,7 @@ export class Operations {
   }
 
   /**
-   * @param body  is copied
+   * @param body  is copied, unless the transport has received it with margins
    * @param by    the authenticated caller
    */
   submit(operation: EncodedOperation, body: Uint8Array, waiter: Waiter, by?: Identity): void {
@@ -109,8 +110,11 @@ export class Operations {
   #write(operation: EncodedOperation, body: Uint8Array, low: number, high: number, by?: Identity): Uint8Array {
     const maxBytes = maxEntryBytes(body.length, by);
     if (maxBytes > LARGE_BYTES) {
-      const buffer = new Uint8Array(maxBytes);
-      return buffer.subarray(0, writeOperation(buffer, 0, operation, body, low, high, by));
+      // The entry begins with the tag and the length of the body.
+      const before = 1 + varintSize(body.length);
+      const buffer = withMargins(body, before, maxBytes - before - body.length);
+      const inPlace = buffer.subarray(before, before + body.length);
+      return buffer.subarray(0, writeOperation(buffer, 0, operation, inPlace, low, high, by));
     }
     if (this.#used + maxBytes > this.#block.length) {
       this.#block = Buffer.allocUnsafeSlow(BLOCK_BYTES);

@@ -60,6 +60,7 @@ describe('the records of a raft log', () => {
         const { type, data } = encodeEntry(anEntry);
         const into = new Uint8Array(at + record.byteLength + 1).fill(0xee);
         record.writeTo(into, at);
+        into.set(record.tail, at + record.byteLength - record.tail.length);
         expect([record.type, record.byteLength]).toEqual([type, data.length]);
         expect(into.subarray(at)).toEqual(Uint8Array.of(...data, 0xee));
       }),

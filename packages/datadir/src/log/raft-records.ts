@@ -3,7 +3,7 @@
  */
 
 import { EntryView, etcdserver, raft, wal as walpb } from '@kontiki/proto';
-import { entrySize, writeEntry } from '@kontiki/proto/internal';
+import { entrySize, writeEntryHead } from '@kontiki/proto/internal';
 import { EntryTag } from '@kontiki/proto/tags';
 import type { ConfState, Entry, HardState } from '@kontiki/raft';
 import { concat, EMPTY, equals, messageOf } from '@kontiki/std';
@@ -71,15 +71,17 @@ export function encodeEntry(entry: Entry): WalRecord {
 export class EntryRecord implements WalRecordWriter {
   readonly type: number = ENTRY;
   readonly byteLength: number;
+  readonly tail: Uint8Array;
   readonly #entry: Entry;
 
   constructor(entry: Entry) {
     this.#entry = entry;
+    this.tail = entry.data;
     this.byteLength = entrySize(entry);
   }
 
   writeTo(into: Uint8Array, start: number): void {
-    writeEntry(into, start, ENTRY_TYPES.normal, this.#entry);
+    writeEntryHead(into, start, ENTRY_TYPES.normal, this.#entry);
   }
 }
 

@@ -1,4 +1,4 @@
-import { readUint32, writeUint32 } from '@kontiki/std';
+import { allocateWithMargins, readUint32, writeUint32 } from '@kontiki/std';
 import { FrameType, writeFrameHeader } from '../frames/frame.js';
 import { type Status, StatusCode } from '../status.js';
 
@@ -69,13 +69,15 @@ function inflateMessage(bytes: Uint8Array, options: MessageOptions): Uint8Array 
  * memory for received bytes, not for announced ones.
  */
 export class MessageReader {
+  /** Whether a budget has counted the announced length. */
+  isAdmitted = false;
   readonly #encoding: string;
   readonly #options: MessageOptions;
   /** The current prefix: bytes received, flags, and the length so far. */
   #prefixBytes = 0;
   #flag = 0;
   #length = 0;
-  #body: Buffer = EMPTY;
+  #body: Uint8Array = EMPTY;
   #bodyBytes = 0;
   #bytes: Buffer = EMPTY;
   #at = 0;
@@ -153,8 +155,7 @@ export class MessageReader {
       this.#at = this.#end = 0;
       return undefined;
     }
-    const { buffer, byteOffset } = this.#body;
-    const whole = new Uint8Array(buffer, byteOffset, this.#length);
+    const whole = this.#body;
     this.#body = EMPTY;
     this.#bodyBytes = 0;
     return this.#finish(whole);
@@ -179,11 +180,12 @@ export class MessageReader {
   #ensureCapacity(bytes: number): void {
     if (this.#body.length >= bytes) return;
     // Sizes are counted down from the whole length, so that all copies together are at most a third of it.
-    const leastBytes = this.#options.trustsLengths ? this.#length : Math.max(bytes, FIRST_BODY_BYTES);
+    const leastBytes =
+      this.#options.trustsLengths || this.isAdmitted ? this.#length : Math.max(bytes, FIRST_BODY_BYTES);
     let larger = this.#length;
     while (larger >= GROWTH_FACTOR * leastBytes) larger = Math.ceil(larger / GROWTH_FACTOR);
-    const body = Buffer.allocUnsafeSlow(larger);
-    this.#body.copy(body, 0, 0, this.#bodyBytes);
+    const body = allocateWithMargins(larger);
+    body.set(this.#body.subarray(0, this.#bodyBytes));
     this.#body = body;
   }
 }

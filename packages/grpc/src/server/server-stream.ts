@@ -240,6 +240,7 @@ export abstract class ServerStream implements CallInfo, OutgoingStream, Expiring
 
   onAdmitted(requestBytes: number): void {
     this.#admission = 'admitted';
+    if (this.reader !== undefined) this.reader.isAdmitted = true;
     if (this.#endStreamReceived || !this.canRespond) return;
     this.connection.sendWindowUpdate(this, this.#receiveWindow!.growTo(Math.min(requestBytes, LARGEST_WINDOW_BYTES)));
   }

@@ -10,7 +10,7 @@
 import { MAX_VARINT_BYTES, varint64Size, writeVarint, writeVarint64 } from '@kontiki/std';
 import { InternalRaftRequestTag, RequestHeaderTag } from '../gen/tags.js';
 import { utf8Length, writeUtf8 } from '../wire/utf8.js';
-import { bytesFieldBytes, numberFieldBytes, putBytesField, putFieldHead, putNumberField } from './fields.js';
+import { bytesFieldBytes, numberFieldBytes, putFieldHead, putNumberField } from './fields.js';
 
 export type EncodedOperation = 'put' | 'deleteRange' | 'txn';
 
@@ -55,8 +55,9 @@ export function writeOperation(
   const revision = by?.revision ?? 0;
   const headerBytes =
     1 + varint64Size(idLow, idHigh) + (userBytes === 0 ? 0 : bytesFieldBytes(userBytes)) + numberFieldBytes(revision);
-  let at = putBytesField(target, start, TAGS[operation], body);
-  at = writeVarint(target, at, InternalRaftRequestTag.header);
+  let at = putFieldHead(target, start, TAGS[operation], body.length);
+  if (target.buffer !== body.buffer || target.byteOffset + at !== body.byteOffset) target.set(body, at);
+  at = writeVarint(target, at + body.length, InternalRaftRequestTag.header);
   at = writeVarint(target, at, headerBytes);
   target[at] = RequestHeaderTag.ID;
   at = writeVarint64(target, at + 1, idLow, idHigh);

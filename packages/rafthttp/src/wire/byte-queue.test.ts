@@ -44,3 +44,11 @@ it('writes 64-bit numbers, big-endian', () => {
   expect([readUint64(bytes, 1), readUint64(bytes.subarray(1))]).toEqual([0x1234_5678_9abc, 0x1234_5678_9abc]);
   expect(readUint64(new Uint8Array(8).fill(0xff))).toBeGreaterThan(Number.MAX_SAFE_INTEGER);
 });
+
+it('keeps copies that outlive the read buffer, and no more memory than was read with them', () => {
+  const [queue, readBuffer] = [new ByteQueue(), Buffer.alloc(1024)];
+  for (const text of ['one', 'four']) queue.pushCopy(readBuffer.subarray(0, readBuffer.write(text)));
+  const parts = [queue.take(3)!, queue.take(4)!];
+  expect(parts.map((part) => Buffer.from(part).toString())).toEqual(['one', 'four']);
+  expect(parts.map((part) => part.buffer.byteLength)).toEqual([3, 4]);
+});

@@ -1,22 +1,54 @@
 import { EMPTY, readUint32, writeUint32 } from '@kontiki/std';
 
-/**
- * Received chunks as one queue of bytes, from which fields of any length are read. Uses no memory beyond the chunks.
- */
+/** The length of a field that {@link ByteQueue.expect} allocates at once. A peer can announce far more than it sends. */
+const EXPECTED_BYTES = { min: 32 * 1024, max: 4 * 2 ** 20 };
+
+/** Chunks as one queue of bytes, from which fields of any length are read. */
 export class ByteQueue {
   readonly #chunks: Uint8Array[] = [];
   /** Read position in the first chunk. */
   #offset = 0;
   #length = 0;
+  /** A long field that is being received. Its bytes join the queue when it is complete. */
+  #expected: Uint8Array | undefined;
+  #expectedAt = 0;
 
   get length(): number {
     return this.#length;
   }
 
+  /** The chunk must not change afterwards. */
   push(chunk: Uint8Array): void {
     if (chunk.length === 0) return;
     this.#chunks.push(chunk);
     this.#length += chunk.length;
+  }
+
+  /** Like {@link push}, for a chunk that will be overwritten. */
+  pushCopy(chunk: Uint8Array): void {
+    let rest = chunk;
+    const expected = this.#expected;
+    if (expected !== undefined) {
+      const count = Math.min(chunk.length, expected.length - this.#expectedAt);
+      expected.set(chunk.subarray(0, count), this.#expectedAt);
+      this.#expectedAt += count;
+      if (this.#expectedAt < expected.length) return;
+      this.#expected = undefined;
+      this.push(expected);
+      rest = chunk.subarray(count);
+    }
+    // Decoded entries are views of the bytes, and stay in the log. In Node's pool, each would keep its whole slab alive.
+    const copy = Buffer.allocUnsafeSlow(rest.length);
+    copy.set(rest);
+    this.push(copy);
+  }
+
+  /** Announces the length of the next field, so that {@link pushCopy} copies a long one to its place only once. */
+  expect(count: number): void {
+    if (count <= this.#length || count < EXPECTED_BYTES.min || count > EXPECTED_BYTES.max) return;
+    this.#expectedAt = this.#length;
+    this.#expected = allocate(count);
+    this.#expected.set(this.drain());
   }
 
   /**

@@ -3,7 +3,7 @@ import type { Message } from '@kontiki/raft';
 import { PeerError } from '../errors.js';
 import { ByteQueue, writeUint64 } from './byte-queue.js';
 import { encodeLinkHeartbeat, encodeMessage, fromWire, isLinkHeartbeat } from './codec.js';
-import type { Emit, FrameDecoder, FrameEncoder } from './frames.js';
+import { type Emit, type FrameDecoder, type FrameEncoder, LONG_BYTES } from './frames.js';
 
 /** Size of the length before each frame. */
 export const LENGTH_BYTES = 8;
@@ -13,8 +13,12 @@ export const LENGTH_BYTES = 8;
  * a raft heartbeat with the ids 0.
  */
 export class MessageEncoder implements FrameEncoder<Message> {
-  encode(message: Message): Uint8Array {
-    return withLength(encodeMessage(message));
+  encode(message: Message): readonly Uint8Array[] {
+    const body = encodeMessage(message);
+    if (body.length < LONG_BYTES) return [withLength(body)];
+    const length = new Uint8Array(LENGTH_BYTES);
+    writeUint64(length, 0, body.length);
+    return [length, body];
   }
 
   linkHeartbeat(): Uint8Array {
@@ -33,7 +37,7 @@ export class MessageDecoder implements FrameDecoder {
   }
 
   push(chunk: Uint8Array, emit: Emit): void {
-    this.#queue.push(chunk);
+    this.#queue.pushCopy(chunk);
     for (;;) {
       const frame = this.#next();
       if (frame === undefined) return;
@@ -47,6 +51,7 @@ export class MessageDecoder implements FrameDecoder {
       const length = this.#queue.takeUint64();
       if (length === undefined) return undefined;
       this.#length = checkedLength(length, this.#maxBytes);
+      this.#queue.expect(length);
     }
     const frame = this.#queue.take(this.#length);
     if (frame !== undefined) this.#length = undefined;

@@ -11,12 +11,12 @@
  * Numbers are big-endian. A frame of type 1 is an append in the remembered term whose previous entry has the remembered
  * index and the same term.
  */
-import { entrySize, writeEntry } from '@kontiki/proto/internal';
+import { entrySize, writeEntryHead } from '@kontiki/proto/internal';
 import type { AppendMessage, Entry } from '@kontiki/raft';
 import { assert } from '@kontiki/std';
 import { ByteQueue, writeUint64 } from './byte-queue.js';
 import { checkNext, decodeEntry, decodeMessage, encodeMessage, malformed, typeOf } from './codec.js';
-import type { Emit, FrameDecoder, FrameEncoder } from './frames.js';
+import { type Emit, type FrameDecoder, type FrameEncoder, LONG_BYTES } from './frames.js';
 import { checkedLength, LENGTH_BYTES } from './message-stream.js';
 
 const HEARTBEAT = 0;
@@ -36,9 +36,9 @@ const START: Position = { term: 0, index: 0 };
 export class AppendFrameCache {
   #entries: readonly Entry[] = [];
   #commit = -1;
-  #frame: Uint8Array = LINK_HEARTBEAT;
+  #frame: readonly Uint8Array[] = [];
 
-  encode({ entries, commit }: AppendMessage): Uint8Array {
+  encode({ entries, commit }: AppendMessage): readonly Uint8Array[] {
     if (commit !== this.#commit || !areSame(entries, this.#entries)) {
       this.#frame = encodeContinuation(entries, commit);
       this.#entries = entries;
@@ -62,7 +62,7 @@ export class AppendEncoder implements FrameEncoder<AppendMessage> {
     this.#frames = frames;
   }
 
-  encode(message: AppendMessage): Uint8Array {
+  encode(message: AppendMessage): readonly Uint8Array[] {
     const { term, index } = this.#position;
     const { prevIndex, prevTerm, entries } = message;
     // The next frame may leave out its position, which both sides then derive from the number of entries.
@@ -73,7 +73,7 @@ export class AppendEncoder implements FrameEncoder<AppendMessage> {
     );
     const continues = prevIndex === index && prevTerm === term && message.term === term;
     this.#position = { term: message.term, index: prevIndex + entries.length };
-    return continues ? this.#frames.encode(message) : encodeFullMessage(message);
+    return continues ? this.#frames.encode(message) : [encodeFullMessage(message)];
   }
 
   linkHeartbeat(): Uint8Array {
@@ -106,7 +106,7 @@ export class AppendDecoder implements FrameDecoder {
   }
 
   push(chunk: Uint8Array, emit: Emit): void {
-    this.#queue.push(chunk);
+    this.#queue.pushCopy(chunk);
     while (this.#step(emit)) {}
   }
 
@@ -148,10 +148,12 @@ export class AppendDecoder implements FrameDecoder {
         this.#length = checkedLength(value, this.#maxBytes - this.#bytes);
         this.#bytes += value + LENGTH_BYTES;
         this.#expected = 'entry';
+        this.#queue.expect(value);
         return;
       case 'messageLength':
         this.#length = checkedLength(value, this.#maxBytes);
         this.#expected = 'message';
+        this.#queue.expect(value);
         return;
       case 'commit':
         emit(this.#finishContinuation(value));
@@ -204,20 +206,33 @@ function encodeFullMessage(message: AppendMessage): Uint8Array {
   return frame;
 }
 
-function encodeContinuation(entries: readonly Entry[], commit: number): Uint8Array {
+function encodeContinuation(entries: readonly Entry[], commit: number): readonly Uint8Array[] {
   let total = 1 + LENGTH_BYTES + LENGTH_BYTES;
-  for (const entry of entries) total += LENGTH_BYTES + entrySize(entry);
+  for (const entry of entries) total += LENGTH_BYTES + entrySize(entry) - (isLong(entry) ? entry.data.length : 0);
   const frame = Buffer.allocUnsafe(total);
+  const parts: Uint8Array[] = [];
   frame[0] = CONTINUATION;
   writeUint64(frame, 1, entries.length);
+  let from = 0;
   let at = 1 + LENGTH_BYTES;
   for (const entry of entries) {
-    const start = at + LENGTH_BYTES;
-    const end = writeEntry(frame, start, typeOf(entry.kind), entry);
-    writeUint64(frame, at, end - start);
-    at = end;
+    writeUint64(frame, at, entrySize(entry));
+    at = writeEntryHead(frame, at + LENGTH_BYTES, typeOf(entry.kind), entry);
+    if (isLong(entry)) {
+      parts.push(frame.subarray(from, at), entry.data);
+      from = at;
+    } else {
+      frame.set(entry.data, at);
+      at += entry.data.length;
+    }
   }
   assert(at + LENGTH_BYTES === total, 'a frame would be sent with uninitialized memory, or cut off');
   writeUint64(frame, at, commit);
-  return frame;
+  parts.push(from === 0 ? frame : frame.subarray(from));
+  return parts;
+}
+
+/** Its data is sent from where it is. */
+function isLong({ data }: Entry): boolean {
+  return data.length >= LONG_BYTES;
 }

@@ -28,7 +28,7 @@ export const peers: Target = {
       [Buffer.of(0, 7), appends.encode(append(4, 1)), appends.encode(append(5, 3)), appends.linkHeartbeat()],
       [Buffer.of(0, 200), appends.encode(append(1, 0)), appends.encode(append(1, 2))],
       [Buffer.of(1, 9), messages.encode(heartbeat), messages.linkHeartbeat(), messages.encode(append(4, 2))],
-    ].map((parts) => Buffer.concat(parts));
+    ].map((parts) => Buffer.concat(parts.flat()));
   },
   async run(bytes) {
     const isAppends = (bytes[0] ?? 0) % 2 === 0;

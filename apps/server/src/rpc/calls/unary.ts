@@ -261,7 +261,8 @@ class GrpcUnaryCall extends GrpcCall implements UnaryCall {
   #logSlow(tookMs: number, responseSize: number, response: unknown): void {
     const { slowRequests, method } = this.#method;
     const request = this.#request ?? decode(method, this.message);
-    slowRequests.log({ method, remote: this.#raw.peer, tookMs, request, responseSize, response });
+    const requestSize = this.message.length;
+    slowRequests.log({ method, remote: this.#raw.peer, tookMs, request, requestSize, responseSize, response });
   }
 }
 

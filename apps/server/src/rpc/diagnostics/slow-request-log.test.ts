@@ -9,17 +9,19 @@ import { type CompletedCall, SlowRequestLog } from './slow-request-log.js';
 const bytes = (text: string): Uint8Array => Buffer.from(text, 'latin1');
 const { range, put, txn, deleteRange, compact } = rpc.KVDefinition.methods;
 
-function logged(described: Omit<CompletedCall, 'remote' | 'tookMs' | 'responseSize'>): LogFields {
+function logged(described: Omit<CompletedCall, 'remote' | 'tookMs' | 'requestSize' | 'responseSize'>): LogFields {
   const { method, response } = described;
   const responseSize = response === undefined ? 0 : method.responseType.encode(response as never).finish().length;
   return loggedOf({ ...described, responseSize });
 }
 
-function loggedOf(call: Omit<CompletedCall, 'remote' | 'tookMs'>): LogFields {
+function loggedOf(call: Omit<CompletedCall, 'remote' | 'tookMs' | 'requestSize'>): LogFields {
+  const requestSize =
+    call.request === undefined ? 0 : call.method.requestType.encode(call.request as never).finish().length;
   const lines: (readonly [string, LogFields | undefined])[] = [];
   const logger = { ...noopLogger, warn: (message: string, fields?: LogFields) => void lines.push([message, fields]) };
   const slowRequests = new SlowRequestLog({ thresholdMs: 300, clock: new ManualClock(), logger });
-  slowRequests.log({ ...call, remote: '127.0.0.1:5', tookMs: 1500.25 });
+  slowRequests.log({ ...call, requestSize, remote: '127.0.0.1:5', tookMs: 1500.25 });
   expect(lines.map(([message]) => message)).toEqual(['request stats']);
   return lines[0]![1]!;
 }
@@ -127,7 +129,15 @@ it('logs every request at level debug', () => {
   const request = rpc.RangeRequest.fromPartial({ key: bytes('k') });
   for (const tookMs of [...new Array(30).fill(1), 301]) {
     expect(slowRequests.shouldLog(tookMs)).toBe(true);
-    slowRequests.log({ method: range, remote: '', tookMs, request, responseSize: 0, response: undefined });
+    slowRequests.log({
+      method: range,
+      remote: '',
+      tookMs,
+      request,
+      requestSize: 0,
+      responseSize: 0,
+      response: undefined,
+    });
   }
   expect(levels).toEqual([...new Array(30).fill('debug'), 'warn']);
 });
@@ -136,8 +146,16 @@ it('does not fail if a request cannot be logged', () => {
   const errors: (LogFields | undefined)[] = [];
   const logger = { ...noopLogger, error: (_: string, fields?: LogFields) => void errors.push(fields) };
   const slowRequests = new SlowRequestLog({ thresholdMs: 300, clock: new ManualClock(), logger });
-  const request = { ...rpc.RangeRequest.fromPartial({}), key: undefined };
-  slowRequests.log({ method: range, remote: '', tookMs: 301, request, responseSize: 0, response: undefined });
+  const request = undefined;
+  slowRequests.log({
+    method: range,
+    remote: '',
+    tookMs: 301,
+    request,
+    requestSize: 0,
+    responseSize: 0,
+    response: undefined,
+  });
   expect(errors).toMatchObject([{ 'response type': '/etcdserverpb.KV/Range', error: expect.any(TypeError) }]);
 });
 

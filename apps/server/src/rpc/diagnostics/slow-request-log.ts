@@ -22,6 +22,8 @@ export interface CompletedCall {
   readonly tookMs: number;
   /** The decoded request. */
   readonly request: unknown;
+  /** In bytes, as received. */
+  readonly requestSize: number;
   /** In bytes; 0 for an error. */
   readonly responseSize: number;
   /** `undefined` for an error, and if the response is too long to be decoded. */
@@ -113,10 +115,10 @@ export class SlowRequestLog {
   }
 }
 
-function statsOf({ method, request, responseSize, response }: CompletedCall): Stats {
+function statsOf({ method, request, requestSize, responseSize, response }: CompletedCall): Stats {
   const counted = (requestCount: number, responseCount: number, content: string): Stats => ({
     requestCount,
-    requestSize: request === undefined ? 0 : method.requestType.encode(request).finish().length,
+    requestSize,
     responseCount,
     responseSize,
     content,
