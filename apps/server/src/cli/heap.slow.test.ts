@@ -110,3 +110,52 @@ it('a full collection follows the start, and each request for one', async () => 
   `;
   expect(await numberPrintedBy(program, ['--single-threaded-gc', '--no-memory-reducer'])).toBe(5);
 });
+
+it('optimized code outlives collections that find no object of its class', async () => {
+  const program = (setUp: string): string => `
+    import { constants } from 'node:perf_hooks';
+    import { setTimeout as delay } from 'node:timers/promises';
+    import { beginCollection } from ${JSON.stringify(new URL('../member/process-memory.ts', import.meta.url).href)};
+    ${IMPORT}
+    ${setUp};
+    globalThis.Call = class { constructor(id) { this.id = id; } };
+    const idOf = (call) => call.id;
+    const serve = (id) => idOf(new Call(id));
+    const status = new Function('f', 'return %ActiveTierIsTurbofan(f)');
+    new Function('f', 'serve', '%PrepareFunctionForOptimization(f); serve(1); serve(2); %OptimizeFunctionOnNextCall(f); serve(3)')(idOf, serve);
+    let collections = 0;
+    new PerformanceObserver((list) => {
+      collections += list.getEntries().filter(({ detail }) => detail.kind === constants.NODE_PERFORMANCE_GC_MAJOR).length;
+    }).observe({ type: 'gc' });
+    for (; collections < 6; await delay(20)) beginCollection();
+    console.log(Number(status(idOf)));
+  `;
+  const isOptimized = (setUp: string) => numberPrintedBy(program(setUp), ['--allow-natives-syntax']);
+  expect([await isOptimized(''), await isOptimized(`configureHeap(${4096 * MIB})`)]).toEqual([0, 1]);
+});
+
+it('the garbage of a burst is collected once when it is over', async () => {
+  const program = `
+    import { constants, PerformanceObserver } from 'node:perf_hooks';
+    import { setTimeout as delay } from 'node:timers/promises';
+    ${IMPORT}
+    const { setTimeout } = globalThis;
+    globalThis.setTimeout = (callback, ms) => setTimeout(callback, ms / 100);
+    configureHeap(${4096 * MIB});
+    let collections = 0;
+    new PerformanceObserver((list) => {
+      collections += list.getEntries().filter(({ detail }) => detail.kind === constants.NODE_PERFORMANCE_GC_MAJOR).length;
+    }).observe({ type: 'gc' });
+    while (collections < 2) await delay(10);
+    globalThis.burst = new ArrayBuffer(${16 * MIB});
+    gc();
+    globalThis.burst = undefined;
+    while (process.memoryUsage().arrayBuffers > ${8 * MIB}) await delay(10);
+    await delay(500);
+    const before = collections;
+    await delay(1500);
+    console.log(collections - before);
+  `;
+  const flags = ['--expose-gc', '--single-threaded-gc'];
+  expect(await numberPrintedBy(program, flags)).toBe(0);
+});

@@ -1,7 +1,7 @@
 /*
  * The settings of V8 that a member changes. Their reasons are in docs/decisions/0029-memory-and-the-heap.md.
  */
-import { PerformanceObserver } from 'node:perf_hooks';
+import { constants, PerformanceObserver } from 'node:perf_hooks';
 import { getHeapSpaceStatistics, getHeapStatistics, setFlagsFromString } from 'node:v8';
 import {
   beginCollection,
@@ -31,6 +31,11 @@ const USUAL_ALLOCATED_BYTES = 128 * 2 ** 20;
 /** A smaller budget has no room for the bursts of Maglev, V8's middle compiler. */
 const MIN_MAGLEV_BUDGET_BYTES = 2 ** 30;
 
+/** A smaller budget needs the pages that only V8's memory reducer returns. */
+const MIN_KEPT_CODE_BUDGET_BYTES = 2 ** 30;
+/** So long after the last full collection, a burst of requests counts as over. */
+const QUIET_MS = 30_000;
+
 /** Leaves alone what the user has chosen with options of Node. */
 export function configureHeap(budgetBytes: number): void {
   const given = nodeOptions();
@@ -45,6 +50,8 @@ export function configureHeap(budgetBytes: number): void {
   if (budgetBytes < MIN_MAGLEV_BUDGET_BYTES && !/maglev/.test(given)) setFlagsFromString('--no-maglev');
   // Otherwise two full collections without some kind of request discard its hidden classes and their optimized code.
   if (!/retain.maps/.test(given)) setFlagsFromString('--retain-maps-for-n-gc=1000000');
+  if (budgetBytes >= MIN_KEPT_CODE_BUDGET_BYTES && !/memory.reducer|no.?incremental.marking/.test(given))
+    replaceReducer();
   // The limit on growth applies from the first full collection, for which V8 would wait until the heap is large.
   if (!/no.?incremental.marking/.test(given)) setImmediate(beginCollection);
 }
@@ -65,6 +72,25 @@ function limitGrowth(budgetBytes: number, releasesPages: boolean): void {
     wasNear = isNear;
     if (releasesPages) setFlagsFromString(isNear ? '--optimize-for-size' : '--no-optimize-for-size');
   });
+}
+
+/**
+ * V8's memory reducer frees the garbage of a burst, but also drops all hidden classes that have no object at that moment.
+ * Those of requests are among them, and all code optimized for them goes too. An ordinary collection keeps them.
+ */
+function replaceReducer(): void {
+  setFlagsFromString('--memory-reducer-gc-count=0');
+  let isOwn = false;
+  const timer = setTimeout(() => {
+    isOwn = true;
+    beginCollection();
+  }, QUIET_MS).unref();
+  new PerformanceObserver((list) => {
+    const kinds = list.getEntries().map((entry) => (entry as unknown as { detail: { kind: number } }).detail.kind);
+    if (!kinds.includes(constants.NODE_PERFORMANCE_GC_MAJOR)) return;
+    if (!isOwn) timer.refresh();
+    isOwn = false;
+  }).observe({ type: 'gc' });
 }
 
 /** V8 would collect without a pause once the buffers that it counts are much larger than its heap may become. */
