@@ -4,7 +4,7 @@ import { PlainPasswords } from '@kontiki/auth/testing';
 import { kontiki, rpc, type ServiceDefinition } from '@kontiki/proto';
 import { type Request, ruleOf } from '@kontiki/rules';
 import { ManualClock } from '@kontiki/std/testing';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { type AuthorizerDependencies, CallAuthorization } from '../src/admission/authorization.js';
 import { UserAuthentication } from '../src/consensus/user-authentication.js';
 
@@ -132,4 +132,26 @@ it('a member that is behind accepts the JWT of a new user', async () => {
   member.add('bob');
   lagging.onBarrier = () => lagging.add('bob');
   await expect(lagging.administer(await member.issue('bob'))).resolves.toBeUndefined();
+});
+
+it('a login with JWTs writes nothing to the log, and a later change of the password revokes its token', async () => {
+  const member = new Member();
+  member.auth.changePassword('ann', await new PlainPasswords().hash('secret'));
+  const { token } = await member.users.login({ name: 'ann', password: 'secret' }, '127.0.0.1');
+  expect(member.proposed).toEqual([]);
+  await member.administer(token);
+  member.auth.changePassword('ann', await new PlainPasswords().hash('other'));
+  await expect(member.administer(token)).rejects.toMatchObject({ code: 'INVALID_TOKEN' });
+});
+
+it('a login with JWTs fails if the password is changed while it is checked', async () => {
+  const member = new Member();
+  const [old, changed] = await Promise.all(['secret', 'other'].map((each) => new PlainPasswords().hash(each)));
+  member.auth.changePassword('ann', old!);
+  vi.spyOn(PlainPasswords.prototype, 'verify').mockImplementationOnce(async () => {
+    member.auth.changePassword('ann', changed!);
+    return true;
+  });
+  const login = member.users.login({ name: 'ann', password: 'secret' }, '127.0.0.1');
+  await expect(login).rejects.toMatchObject({ code: 'AUTHENTICATION_FAILED' });
 });

@@ -110,15 +110,18 @@ export class UserAuthentication {
     await readBarrier();
     for (;;) {
       const identity = await this.#authenticator.authenticate(name, password, address, isAbandoned);
+      if (jwt !== undefined) {
+        // Members need no entry to know the token. It has the revision of the password, so a later change revokes it.
+        if (identity.revision !== auth.revision) continue;
+        return { token: await jwt.issue(identity), reply: { header: undefined } };
+      }
       const draft = tokens.createPending();
       // A member of etcd knows only tokens whose secret is in the log.
-      const isShared = jwt === undefined && (await this.#options.hasEtcdMember?.()) === true;
-      const logged = isShared ? draft.secret : draft.digest;
-      const authenticate = { name, password: '', simpleToken: jwt === undefined ? logged : '' };
+      const isShared = (await this.#options.hasEtcdMember?.()) === true;
+      const authenticate = { name, password: '', simpleToken: isShared ? draft.secret : draft.digest };
       const reply = (await this.#proposeTwice({ authenticate })) as rpc.AuthenticateResponse;
       // The password may have changed while it was being checked.
       if (identity.revision !== auth.revision) continue;
-      if (jwt !== undefined) return { token: await jwt.issue(identity), reply };
       // The tokens of etcd end in the index of the entry before.
       return { token: `${draft.secret}.${SimpleTokens.logIndexOf(reply.token)! - Number(isShared)}`, reply };
     }
