@@ -11,7 +11,7 @@ export interface MvccOptions {
   readonly logger?: Logger;
   /** Versions that a compaction removes between two pauses. Default 1000. */
   readonly compactionBatchLimit?: number;
-  /** Length of these pauses. Default 10. */
+  /** Length of these pauses. There are none while `compacted()` or a later compaction waits. Default 10. */
   readonly compactionPauseMs?: number;
   /**
    * Number of latest compactions whose hashes are kept in memory, for `MvccStore.hash` and `compactionHashes`. So members with the same

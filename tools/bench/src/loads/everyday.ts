@@ -53,7 +53,7 @@ export const everyday: Load = {
     const scale = Math.min(1, shape.gigabytes ?? 1);
     return {
       async run() {
-        const run = await client.run(server, { workloads: WORKLOADS, scale, warmUps: 1 });
+        const run = await client.run(server, { workloads: WORKLOADS, scale, warmUps: 0 });
         const failures = failuresOf(run);
         if (failures.length > 0) throw new Error(failures.join('\n'));
         const waitsMs = run.samples.map(({ longestWaitMs }) => longestWaitMs);

@@ -40,7 +40,7 @@ export const tuningFlags: FlagTable<TuningFlags> = {
     type.durationFromZero,
     '10ms',
     '3.6',
-    'Pause between two compaction batches',
+    'Pause between two compaction batches, unless a client or a later compaction waits',
   ),
   'watch-progress-notify-interval': flagOrDefault(
     'Tuning',

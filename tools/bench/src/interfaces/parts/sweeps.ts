@@ -22,16 +22,16 @@ export const sweeps: readonly Part[] = Object.entries(SWEEPS).map(([name, [ownSc
   lacks: () => (ClientProgram.hasCompiler() ? undefined : 'Go'),
   async measure({ kontiki, scale, runs = RUNS }) {
     const args = [...options.split(' '), `--scale=${ownScale * scale}`];
-    const sweep = await runSweep(parseSweepArguments([...args, `--runs=${runs}`]), kontiki.node!);
+    const sweep = await runSweep(parseSweepArguments([...args, `--runs=${runs}`, '--warm-ups=0']), kontiki.node!);
     const [failure] = sweep.runs.flatMap(failuresOf);
     const times = (): Times => {
-      const [ours, theirs] = [mediansOf(sweep, 'kontiki', 'cpuMs'), mediansOf(sweep, 'etcd', 'cpuMs')];
+      const [ours, theirs] = [mediansOf(sweep, 'kontiki', 'ms'), mediansOf(sweep, 'etcd', 'ms')];
       const ratios = sweep.workloads.map((workload, i) => [workload, ours[i]! / theirs[i]!] as const);
       const behind = new Map(ratios.filter(([, ratio]) => ratio > 1));
       return { oursMs: geometricMean(ours), theirsMs: geometricMean(theirs), behind };
     };
     const results = [undefined, failure === undefined ? times() : new Error(failure)];
     const rows = [{ name: `\`${args.join(' ')}\``, versus: 'etcd', results }];
-    return { title: 'CPU time in the sweep', inputs: ['workloads behind etcd', 'geometric mean'], rows };
+    return { title: 'sweep', inputs: ['workloads behind etcd', 'geometric mean'], rows };
   },
 }));
