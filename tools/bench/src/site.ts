@@ -11,6 +11,7 @@ import {
   type VolumeFileSystem,
   type VolumeSpeed,
 } from '@kontiki-tools/harness';
+import { loginFlags } from './login-flags.js';
 
 /** The disk of a member in a cloud. */
 export interface NetworkVolume extends VolumeSpeed {
@@ -29,6 +30,8 @@ export interface SiteOptions {
   readonly roundTripMs?: number;
   /** Of all calls. Only for Kontiki. */
   readonly hasAuditLog?: boolean;
+  /** The members have the flags of {@link loginFlags}. */
+  readonly hasJwts?: boolean;
   /** The server's own proxy runs in front of all members. Not with TLS. */
   readonly via?: ProxyKind | undefined;
 }
@@ -62,6 +65,7 @@ export class Site {
     this.#volume = volume;
     this.#options = options;
     const peers: string[] = [];
+    const ofLogins = site.hasJwts ? loginFlags(this.#directory) : [];
     for (let i = 0; i < members; i++) {
       const [name, directory] = [`m${i + 1}`, join(this.#directory, `m${i + 1}`)];
       const [clientPort, peerPort, httpPort] = (await freePorts(3)) as [number, number, number];
@@ -69,7 +73,7 @@ export class Site {
       const dialedPort = this.#links[i]?.port ?? peerPort;
       const advertisedPeerUrl = `${options.peerTls ? 'https' : 'http'}://127.0.0.1:${dialedPort}`;
       peers.push(`${name}=${advertisedPeerUrl}`);
-      const flags = [...(options.flags ?? [])];
+      const flags = [...(options.flags ?? []), ...ofLogins];
       // Without a port for HTTP, etcd serves gRPC over TLS through Go's HTTP server, at a fraction of its speed.
       const httpUrl = options.kind === 'etcd' && options.tls ? `https://127.0.0.1:${httpPort}` : undefined;
       if (httpUrl !== undefined) flags.push(`--listen-client-http-urls=${httpUrl}`);

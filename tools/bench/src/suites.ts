@@ -31,7 +31,7 @@ export const SUITES: Readonly<Record<'main' | 'large' | 'sizes', Suite>> = {
       'volume-1ms-20': 55,
       'volume-4ms-200': 58,
       'kubernetes-130': 48,
-      everyday: 50,
+      everyday: 110,
       stm: 35,
       snapshots: 55,
       'fail-over': 70,

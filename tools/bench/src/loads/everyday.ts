@@ -35,35 +35,43 @@ const TITLES: Readonly<Record<string, string>> = {
   logins: 'log in',
 };
 
-/** The workloads of the sweep, for the published page. */
+/** Of the sweep: 100 MB of objects. */
+const SCALE = 0.5;
+
+/** The CPU times of the sweep on the cluster that people run, for the published page. */
 export const everyday: Load = {
   name: 'everyday',
-  title: `${WORKLOADS.length} everyday workloads through etcd's Go client`,
+  title: 'CPU time of three warm members with TLS and logins',
+  conditions: () =>
+    `etcd's Go client runs [${WORKLOADS.length} everyday workloads](../../tools/bench/README.md#the-sweep) twice on ` +
+    'the same processes, with 100 MB of objects. The figures are those of the second pass, for all members together.',
+  setup: { members: 3, tls: true, hasPeerTls: true, hasJwts: true },
+  runsMax: 2,
   lacks: () => (ClientProgram.hasCompiler() ? undefined : 'Go'),
   figures: [
     { name: 'meanMs', title: 'geometric mean', unit: 'ms', better: 'less' },
     ...WORKLOADS.map((name): Figure => ({ name, title: TITLES[name] ?? name, unit: 'ms', better: 'less' })),
     { name: 'meanWaitMs', title: 'wait of a quiet client, geometric mean', unit: 'ms', better: 'less' },
     { name: 'longestWaitMs', title: 'its longest wait', unit: 'ms', better: 'less' },
-    { name: 'memberPeakMegabytes', title: 'peak RSS', unit: 'MB', better: 'less' },
+    { name: 'memberPeakMegabytes', title: 'peak RSS of a member', unit: 'MB', better: 'less' },
   ],
   async prepare({ server, shape }) {
     const client = new ClientProgram(server.members[0]!.directory);
     // A larger scale would need a larger quota.
-    const scale = Math.min(1, shape.gigabytes ?? 1);
+    const scale = SCALE * Math.min(1, shape.gigabytes ?? 1);
     return {
       async run() {
-        const run = await client.run(server, { workloads: WORKLOADS, scale, warmUps: 0 });
+        const run = await client.run(server, { workloads: WORKLOADS, scale, warmUps: 1, logins: true });
         const failures = failuresOf(run);
         if (failures.length > 0) throw new Error(failures.join('\n'));
         const waitsMs = run.samples.map(({ longestWaitMs }) => longestWaitMs);
         return {
           figures: {
-            meanMs: geometricMean(run.samples.map(({ ms }) => ms)),
-            ...Object.fromEntries(run.samples.map(({ workload, ms }) => [workload, ms])),
+            meanMs: geometricMean(run.samples.map(({ cpuMs }) => cpuMs)),
+            ...Object.fromEntries(run.samples.map(({ workload, cpuMs }) => [workload, cpuMs])),
             meanWaitMs: geometricMean(waitsMs),
             longestWaitMs: Math.max(...waitsMs),
-            memberPeakMegabytes: run.peakRssBytes! / 1e6,
+            memberPeakMegabytes: run.peakRssBytes! / 1e6 / server.members.length,
           },
         };
       },

@@ -4,7 +4,7 @@ import { figure, markdown } from './table.js';
 
 /** The README's table, with wins and losses: real use first, then full load. */
 const ROWS: readonly (readonly [load: string, figure: string, title: string])[] = [
-  ['everyday', 'meanMs', "time of everyday workloads through etcd's Go client, one member, geometric mean, ms"],
+  ['everyday', 'meanMs', 'CPU time of everyday workloads, three members with TLS and logins, geometric mean, ms'],
   ['kubernetes-130', 'p50Ms', 'median write latency, Kubernetes traffic of 130 writes/s on a local disk, ms'],
   ['volume-4ms-200', 'p50Ms', 'median write latency, Kubernetes traffic of 200 writes/s on 4 ms volumes, ms'],
   ['volume-1ms-20', 'memberCpuSeconds', 'CPU time of a warm member during the run at 20 writes/s, s'],

@@ -74,11 +74,11 @@ it('each load can be reported alone', () => {
     expect(reportText({ ...reportOf(SUITES.large), compared: [resultOf(load)] })).toContain(load.title);
 });
 
-it('the page leads with network volumes', () => {
+it('the page leads with three members with TLS and logins', () => {
   const { root, read } = openRoot();
   saveReport(reportOf(SUITES.main), SUITES.main, root);
   const page = read('docs/benchmarks/README.md');
-  expect(/^## .*/m.exec(page)?.[0]).toBe('## Network volumes');
+  expect(/^## .*/m.exec(page)?.[0]).toBe('## Three members with TLS and logins');
 });
 
 it.each(Object.values(SUITES))('$title: the page keeps to the widths of Markdown, and the run to its time', (suite) => {

@@ -4,6 +4,7 @@ import { type Compared, DISTURBED_CORES } from '../compare.js';
 import { workFigures } from '../figure.js';
 import type { Limit } from '../limits/limit.js';
 import type { LoadSettings } from '../load.js';
+import { everyday } from '../loads/everyday.js';
 import type { Machine } from '../machine.js';
 import { SUITES, type Suite } from '../suites.js';
 import { headline, withHeadline } from './headline.js';
@@ -118,7 +119,10 @@ function sectionsOf({ compared, limits, shape }: Report): readonly Section[] {
   const saturating =
     `Requests at the highest rate are measured for about ${seconds} s after a warm-up, on ${connections} connections ` +
     `with ${streams} requests in flight on each, or one list.`;
+  const tableOf = (each: Summary): Table => ({ ...ownTable(each), conditions: each.load.conditions?.(shape) });
+  const isSecure = ({ load }: Summary): boolean => load.name === everyday.name;
   const sections: readonly Section[] = [
+    { title: 'Three members with TLS and logins', tables: summaries.filter(isSecure).map(tableOf) },
     {
       title: 'Network volumes',
       tables: [
@@ -131,9 +135,7 @@ function sectionsOf({ compared, limits, shape }: Report): readonly Section[] {
     },
     {
       title: 'Waits and resources',
-      tables: summaries
-        .filter(isLocal)
-        .map((each) => ({ ...ownTable(each), conditions: each.load.conditions?.(shape) })),
+      tables: summaries.filter((each) => isLocal(each) && !isSecure(each)).map(tableOf),
     },
     {
       title: 'Requests on a local disk',

@@ -1,5 +1,4 @@
-import { randomUUID } from 'node:crypto';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { nodeBinary } from '@kontiki-tools/harness';
@@ -36,12 +35,11 @@ export async function runSweep(options: SweepArguments, node: string): Promise<S
   const client = new ClientProgram(directory);
   const workloads = workloadsOf(options);
   const targets = targetsOf(options, node);
-  const flags = options.logins ? loginFlags(directory) : [];
   const runs: Run[] = [];
   for (let round = 1; round <= options.runs; round++) {
     for (const contestant of round % 2 === 1 ? targets : [...targets].reverse()) {
       console.error(`${(performance.now() / 60_000).toFixed(1)} min: run ${round}, ${contestant.name}`);
-      const server = await BenchServer.start({ contestant, setup: setupOf(options, contestant, flags) });
+      const server = await BenchServer.start({ contestant, setup: setupOf(options, contestant) });
       const run = await client
         .run(server, { workloads, scale: options.scale, logins: options.logins, warmUps: options.warmUps })
         .finally(() => server.dispose());
@@ -76,25 +74,11 @@ function targetsOf(options: SweepArguments, node: string): BenchTarget[] {
   return targets;
 }
 
-function setupOf(
-  { members, tls, via, memoryBudget, scale }: SweepArguments,
-  { kind }: BenchTarget,
-  common: readonly string[],
-): Setup {
-  const flags = [...common];
+function setupOf({ members, tls, via, memoryBudget, scale, logins }: SweepArguments, { kind }: BenchTarget): Setup {
+  const flags: string[] = [];
   if (scale > 1) flags.push(`--quota-backend-bytes=${Math.ceil(scale * DEFAULT_QUOTA_BYTES)}`);
   if (kind === 'kontiki' && memoryBudget !== undefined) flags.push(`--memory-budget=${memoryBudget}`);
-  return { members, tls, hasPeerTls: tls, via, flags };
-}
-
-/**
- * etcd's client logs in again for each stream, so the default cost of a password would outweigh all other work. Tokens
- * are JWTs, because an etcd member can reject a simple token that another member has just issued.
- */
-function loginFlags(directory: string): string[] {
-  const key = join(directory, 'jwt.key');
-  writeFileSync(key, randomUUID(), { mode: 0o600 });
-  return ['--bcrypt-cost=4', `--auth-token=jwt,sign-method=HS256,priv-key=${key},ttl=1h`];
+  return { members, tls, hasPeerTls: tls, hasJwts: logins, via, flags };
 }
 
 function headerOf(args: readonly string[], { kontiki, node, etcd, cores, cpu, fileSystem }: Machine): string {
