@@ -1,4 +1,4 @@
-import { createFolding, type Folding } from './crc32c-folding.js';
+import { createFolding, type Folding } from './crc-folding.js';
 
 /** The Castagnoli polynomial 0x1edc6f41, bit-reversed. */
 const POLYNOMIAL = 0x82f63b78;
@@ -72,7 +72,7 @@ export function crc32c(bytes: Uint8Array, previous = 0, start = 0, end: number =
 
 /** The distance from `start` to `end` must be a multiple of 16. */
 function updateLong(remainder: number, buffer: ArrayBufferLike, start: number, end: number): number {
-  folding ??= createFolding() ?? 'unavailable';
+  folding ??= createFolding([65, 155, 170, 195, 209]) ?? 'unavailable';
   let crc = remainder;
   let at = start;
   while (folding !== 'unavailable' && end - at >= MIN_LONG_BYTES) {

@@ -4,6 +4,7 @@
  *
  * @packageDocumentation
  */
+export { crc32 } from './adapters/crc32.js';
 export { enableKeepAlive, maxSilenceMs } from './adapters/keep-alive.js';
 export { findLockHolder, lockWithoutSocket } from './adapters/node-directory-lock.js';
 export { nodeFileSystem, nonBlockingFileSystem } from './adapters/node-file-system.js';

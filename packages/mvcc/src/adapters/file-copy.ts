@@ -1,12 +1,10 @@
 /* Copies a backend to another machine as its own files, without decoding a version. */
-import { crc32 } from 'node:zlib';
 import type { Clock, FileSystem } from '@kontiki/std';
+import { crc32 as checksum } from '@kontiki/std/node';
 import type { CopiedPart, CopyHash } from '../files/copy/format.js';
 import { type CopyResult, findParts, receiveCopy } from '../files/copy/receive-copy.js';
 import { sendCopy } from '../files/copy/send-copy.js';
 import type { ReadView } from '../files/reading/read-view.js';
-
-const checksum = (bytes: Uint8Array, before = 0): number => crc32(bytes, before);
 
 export interface CopyOptions {
   readonly fileSystem: FileSystem;

@@ -1,5 +1,5 @@
-import { crc32 } from 'node:zlib';
 import { type DirectoryLock, noopLogger, toLatin1 } from '@kontiki/std';
+import { crc32 } from '@kontiki/std/node';
 import { FileBackend } from '../files/file-backend.js';
 import type { BackendLocation } from '../files/location.js';
 import { checkBackendOptions, type FileBackendOptions } from '../files/options.js';

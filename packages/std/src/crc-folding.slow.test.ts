@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { afterEach, expect, it, vi } from 'vitest';
 import loadWabt from 'wabt';
+import { createFolding, MODULE_BASE64 } from './crc-folding.js';
 import type { crc32c } from './crc32c.js';
-import { createFolding, MODULE_BASE64 } from './crc32c-folding.js';
 
 const real = Reflect.get(globalThis, 'WebAssembly') as { readonly Module: unknown; readonly Instance: unknown };
 const data = Uint8Array.from({ length: 2 ** 21 }, (_, i) => Math.imul(Math.imul(i, i), 0x9e3779b1) >>> 24);
@@ -26,10 +26,10 @@ async function loadBoth(): Promise<Record<'byTables' | 'byFolding', typeof crc32
 }
 
 it('embeds the module that its source assembles to', async () => {
-  const source = readFileSync(new URL('crc32c-folding.wat', import.meta.url), 'utf8');
-  const { buffer } = (await loadWabt()).parseWat('crc32c-folding.wat', source).toBinary({});
+  const source = readFileSync(new URL('crc-folding.wat', import.meta.url), 'utf8');
+  const { buffer } = (await loadWabt()).parseWat('crc-folding.wat', source).toBinary({});
   expect(MODULE_BASE64).toBe(Buffer.from(buffer).toString('base64'));
-  expect(createFolding()).toBeDefined();
+  expect(createFolding([65, 155, 170, 195, 209])).toBeDefined();
 });
 
 it('agrees with the tables for any length, offset and initial value', async () => {

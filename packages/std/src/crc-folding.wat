@@ -1,4 +1,4 @@
-;; Shortens a message to 209 bytes that have the same CRC-32C remainder, using only XOR.
+;; Shortens a message to a few hundred bytes that have the same CRC remainder, using only XOR.
 ;;
 ;; The method is known as Chorba (Sam Russell, 2024). The polynomial of CRC-32C divides
 ;;
@@ -7,14 +7,22 @@
 ;; so adding a shifted copy of this to a message does not change the remainder. Squaring it doubles every exponent, so
 ;; the same holds for units of 8 or 128 bits instead of single bits. A unit can therefore be dropped after it is XORed
 ;; into the units that come 65, 155, 170, 195 and 209 places later. Only the last 209 units remain.
+;; These five distances are imported, so the module serves any polynomial that divides six such terms.
 ;;
-;; crc32c-folding.ts embeds the assembled module. After a change here, crc32c-folding.slow.test.ts shows the new bytes.
+;; crc-folding.ts embeds the assembled module. After a change here, crc-folding.slow.test.ts shows the new bytes.
 (module
+  ;; In ascending order, from 16 to 512. The last is also the number of units that remain.
+  (import "distances" "0" (global $first i32))
+  (import "distances" "1" (global $second i32))
+  (import "distances" "2" (global $third i32))
+  (import "distances" "3" (global $fourth i32))
+  (import "distances" "4" (global $last i32))
+
   ;; 0x0000  zeros
-  ;; 0x1000  the message, up to 0x8000 bytes
-  ;; 0x9000  zeros
-  ;; 0xa000  the message shortened to 209 units of 16 bytes
-  ;; 0xb000  the result
+  ;; 0x2000  the message, up to 0x8000 bytes
+  ;; 0xa000  zeros
+  ;; 0xc000  the message shortened to $last units of 16 bytes
+  ;; 0xf000  the result
   (memory (export "memory") 1 1)
 
   ;; XORs into each byte at $target the five bytes that precede the corresponding byte at $source by the distances
@@ -24,11 +32,11 @@
     (local.set $end (i32.add (local.get $target) (local.get $length)))
     ;; From here on, all positions are relative to $target.
     (local.set $source (i32.sub (local.get $source) (local.get $target)))
-    (local.set $a (i32.sub (local.get $source) (i32.mul (local.get $unit) (i32.const 209))))
-    (local.set $b (i32.sub (local.get $source) (i32.mul (local.get $unit) (i32.const 195))))
-    (local.set $c (i32.sub (local.get $source) (i32.mul (local.get $unit) (i32.const 170))))
-    (local.set $d (i32.sub (local.get $source) (i32.mul (local.get $unit) (i32.const 155))))
-    (local.set $e (i32.sub (local.get $source) (i32.mul (local.get $unit) (i32.const 65))))
+    (local.set $a (i32.sub (local.get $source) (i32.mul (local.get $unit) (global.get $last))))
+    (local.set $b (i32.sub (local.get $source) (i32.mul (local.get $unit) (global.get $fourth))))
+    (local.set $c (i32.sub (local.get $source) (i32.mul (local.get $unit) (global.get $third))))
+    (local.set $d (i32.sub (local.get $source) (i32.mul (local.get $unit) (global.get $second))))
+    (local.set $e (i32.sub (local.get $source) (i32.mul (local.get $unit) (global.get $first))))
     (loop $next
       (local.get $target)
       (v128.load (local.get $target))
@@ -41,11 +49,11 @@
       (local.set $target (i32.add (local.get $target) (i32.const 16)))
       (br_if $next (i32.lt_u (local.get $target) (local.get $end)))))
 
-  ;; Shortens a message of more than 209 units to 209 units at $result, and destroys it. The 209 units before the
+  ;; Shortens a message of more than $last units to $last units at $result, and destroys it. As many units before the
   ;; message must be zero.
   (func $shorten (param $result i32) (param $message i32) (param $length i32) (param $unit i32)
     (local $kept i32) (local $dropped i32) (local $tail i32)
-    (local.set $kept (i32.mul (local.get $unit) (i32.const 209)))
+    (local.set $kept (i32.mul (local.get $unit) (global.get $last)))
     (local.set $dropped (i32.sub (local.get $length) (local.get $kept)))
     (local.set $tail (i32.add (local.get $message) (local.get $dropped)))
     (memory.copy (local.get $result) (local.get $tail) (local.get $kept))
@@ -54,13 +62,13 @@
     (memory.fill (local.get $tail) (i32.const 0) (local.get $kept))
     (call $absorb (local.get $result) (local.get $tail) (local.get $kept) (local.get $unit)))
 
-  ;; $length must be above 209. $remainder is that of the bytes before the message.
+  ;; $length must be above $last. $remainder is that of the bytes before the message.
   (func (export "fold") (param $length i32) (param $remainder i32)
-    (i32.store (i32.const 0x1000) (i32.xor (i32.load (i32.const 0x1000)) (local.get $remainder)))
+    (i32.store (i32.const 0x2000) (i32.xor (i32.load (i32.const 0x2000)) (local.get $remainder)))
     ;; Units of 16 bytes are faster, because their loads are aligned, but they need a second round.
-    (if (i32.lt_u (local.get $length) (i32.const 8192))
+    (if (i32.le_u (local.get $length) (i32.const 8192))
       (then
-        (call $shorten (i32.const 0xb000) (i32.const 0x1000) (local.get $length) (i32.const 1)))
+        (call $shorten (i32.const 0xf000) (i32.const 0x2000) (local.get $length) (i32.const 1)))
       (else
-        (call $shorten (i32.const 0xa000) (i32.const 0x1000) (local.get $length) (i32.const 16))
-        (call $shorten (i32.const 0xb000) (i32.const 0xa000) (i32.const 3344) (i32.const 1))))))
+        (call $shorten (i32.const 0xc000) (i32.const 0x2000) (local.get $length) (i32.const 16))
+        (call $shorten (i32.const 0xf000) (i32.const 0xc000) (i32.shl (global.get $last) (i32.const 4)) (i32.const 1))))))
