@@ -32,13 +32,14 @@ export class BackupReader {
    */
   async despiteDamage<T>(work: (catalog: Catalog) => Promise<T>): Promise<T> {
     const found = new Map<string, string>();
-    for (;;) {
-      const catalog = withDamage(await readCatalog(this.options), found);
+    for (let catalog = await readCatalog(this.options); ;) {
       try {
-        return await work(catalog);
+        return await work(withDamage(catalog, found));
       } catch (error) {
         if (!isDamage(error) || found.has(error.file)) throw error;
         found.set(error.file, error.message);
+        // Files do not change, so only one that is gone shows that the catalog is out of date.
+        if (error.code === 'MISSING') catalog = await readCatalog(this.options);
       }
     }
   }
