@@ -16,6 +16,8 @@ export interface TrackedLease {
   readonly signal: AbortSignal;
   /** Keys that are named after the lease, so that two sessions on it do not use the same one. */
   readonly keyNames: Set<string>;
+  /** The last number that has told two of these keys apart. */
+  keyNumber: number;
   /** Aborts `signal` if the deadline has passed. After the event loop was blocked, the timer has not done that yet. */
   endIfExpired(): void;
   /** Revokes the lease in the background, unless it was adopted again. For one that has ended in this client. */
@@ -149,7 +151,15 @@ export class LeaseStream {
       if (!this.#tracked.has(id)) this.#abandoned.add(id);
     };
     const { signal } = ended;
-    const entry: Entry = { ended, signal, keyNames: new Set(), endIfExpired, abandon, isAbandonedWhenLost: false };
+    const entry: Entry = {
+      ended,
+      signal,
+      keyNames: new Set(),
+      keyNumber: 1,
+      endIfExpired,
+      abandon,
+      isAbandonedWhenLost: false,
+    };
     this.#abandoned.delete(id);
     if (this.#closed === undefined) this.#tracked.set(id, entry);
     else ended.abort(this.#closed);

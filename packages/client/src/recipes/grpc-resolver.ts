@@ -1,4 +1,4 @@
-import { messageOf, warnOnce } from '@kontiki/std';
+import { messageOf, type Timer, warnOnce } from '@kontiki/std';
 import { check } from '../arguments.js';
 import { EtcdError } from '../errors.js';
 import { NAMESPACE, type Namespace } from '../kv/namespace.js';
@@ -9,7 +9,13 @@ import { retryUntilRepaired } from './retry-until-answered.js';
 
 /** The required part of the name resolver interface of `@grpc/grpc-js` 1.14, compatible by structure. */
 
-/** Called with all addresses after each change. */
+/**
+ * A channel gets all addresses with each change, so many registrations would take quadratic time. After each list, further
+ * changes are collected for a time that grows with its length.
+ */
+const REST = { addressesPerMs: 10, maxMs: 1000 };
+
+/** Called with all addresses after changes. */
 export type GrpcResolverListener = (
   endpoints: {
     readonly ok: true;
@@ -54,6 +60,9 @@ export function grpcResolver(client: Namespace): GrpcResolverConstructor {
     /** `undefined` while the resolver is destroyed. */
     #end: AbortController | undefined;
     #instances: RangeCache<Instance> | undefined;
+    #rest: Timer | undefined;
+    /** There was a change during the rest. */
+    #isDue = false;
 
     constructor(target: { readonly path: string }, listener: GrpcResolverListener) {
       this.#listener = listener;
@@ -72,6 +81,8 @@ export function grpcResolver(client: Namespace): GrpcResolverConstructor {
       this.#end?.abort();
       this.#end = undefined;
       this.#instances = undefined;
+      this.#rest?.cancel();
+      this.#rest = undefined;
     }
 
     async #start(signal: AbortSignal): Promise<void> {
@@ -85,7 +96,8 @@ export function grpcResolver(client: Namespace): GrpcResolverConstructor {
     }
 
     #publish(): void {
-      if (this.#instances === undefined) return;
+      this.#isDue = this.#rest !== undefined;
+      if (this.#instances === undefined || this.#isDue) return;
       const addresses = [...this.#instances.values()].flatMap(({ value }) => {
         const address = parse(value.address);
         if (address !== undefined) return [{ addresses: [address] }];
@@ -95,6 +107,7 @@ export function grpcResolver(client: Namespace): GrpcResolverConstructor {
         retries.warn(`${problem}. Register it with its port`);
         return [];
       });
+      this.#restAfter(addresses.length);
       try {
         this.#listener({ ok: true, value: addresses }, {}, null, '');
       } catch (error) {
@@ -102,6 +115,15 @@ export function grpcResolver(client: Namespace): GrpcResolverConstructor {
         const problem = `a channel has rejected the addresses of ${this.#service} (${messageOf(error)})`;
         warnOnce('KONTIKI_RETRYING', `${problem}. Correct them: it receives them again after each change`);
       }
+    }
+
+    #restAfter(addresses: number): void {
+      const restMs = Math.min(Math.floor(addresses / REST.addressesPerMs), REST.maxMs);
+      if (restMs === 0) return;
+      this.#rest = client.connection.calls.options.clock.after(restMs, () => {
+        this.#rest = undefined;
+        if (this.#isDue) this.#publish();
+      });
     }
   };
 }

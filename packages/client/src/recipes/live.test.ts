@@ -59,6 +59,19 @@ describe('a registry', () => {
     resolver.destroy();
     expect([seen, Resolver.getDefaultAuthority(target)]).toEqual([['', '10.0.0.1 80', '10.0.0.1 80,::1 81'], 'api']);
   });
+
+  it('gives a channel a long list once for many registrations, and the last one in any case', async () => {
+    const lengths: number[] = [];
+    const resolver = new (grpcResolver(client))({ path: 'api' }, ({ value }) => lengths.push(value.length) > 0, {});
+    await environment.clock.advance(0);
+    for (let port = 1; port <= 40; port++) {
+      await client.put(`api/a:${port}`, JSON.stringify({ Op: 0, Addr: `a:${port}` }));
+      await environment.clock.advance(0);
+    }
+    await environment.clock.advance(1000);
+    resolver.destroy();
+    expect(lengths).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 40]);
+  });
 });
 
 describe('a configuration', () => {

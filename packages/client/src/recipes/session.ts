@@ -68,10 +68,10 @@ export class Session implements AsyncClosable {
    * @internal
    */
   reserveKeyName(name: string): string {
-    const { keyNames } = this.lease.tracked;
-    let key = candidateKey(name, this.lease.id, 1);
-    for (let n = 2; keyNames.has(key); n++) key = candidateKey(name, this.lease.id, n);
-    keyNames.add(key);
+    const { id, tracked } = this.lease;
+    let key = candidateKey(name, id, 1);
+    if (tracked.keyNames.has(key)) key = candidateKey(name, id, ++tracked.keyNumber);
+    tracked.keyNames.add(key);
     return key;
   }
 
