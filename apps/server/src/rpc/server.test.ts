@@ -152,7 +152,9 @@ it('counts streams that fail because of a request or a response', async () => {
 it('logs only unary calls that took longer than the threshold', async () => {
   const waits: (() => void)[] = [];
   const kv = service(rpc.KVDefinition, {
-    async range({ key }) {
+    async range(request, call) {
+      const { key } = request;
+      call.releaseRequest(request);
       await new Promise<void>((resolve) => waits.push(resolve));
       if (key.length > 1) throw new Error('no');
       return { header: undefined, kvs: [], more: false, count: 3 };
@@ -176,6 +178,7 @@ it('logs only unary calls that took longer than the threshold', async () => {
     { remote, 'time spent': '301ms', 'response count': 3, 'request content': 'key:"a" ' },
     { remote, 'time spent': '5s', 'response count': 0, 'request content': 'key:"bb" ' },
   ]);
+  expect(logged.map((fields) => fields['request size'])).toEqual([3, 4]);
 });
 
 it('passes the identity of the client certificate to handlers', async () => {

@@ -82,6 +82,8 @@ class GrpcUnaryCall extends GrpcCall implements UnaryCall {
   #fastPath: FastPath | undefined;
   /** The encoded request, once the transport has released it. */
   #detached: Uint8Array | undefined;
+  /** The message may be released before the call ends. */
+  #requestSize = 0;
   #isValid = false;
   #hasFailed = false;
   #isAudited = false;
@@ -127,7 +129,8 @@ class GrpcUnaryCall extends GrpcCall implements UnaryCall {
     const { method, check, metrics, counts, audit, fastPath } = this.#method;
     counts.started.add();
     counts.messagesReceived.add();
-    metrics.receivedBytes.add(this.message.length);
+    this.#requestSize = this.message.length;
+    metrics.receivedBytes.add(this.#requestSize);
     if (fastPath?.matches(this.message)) this.#fastPath = fastPath;
     try {
       if (this.#fastPath === undefined || audit !== undefined)
@@ -261,7 +264,7 @@ class GrpcUnaryCall extends GrpcCall implements UnaryCall {
   #logSlow(tookMs: number, responseSize: number, response: unknown): void {
     const { slowRequests, method } = this.#method;
     const request = this.#request ?? decode(method, this.message);
-    const requestSize = this.message.length;
+    const requestSize = this.#requestSize;
     slowRequests.log({ method, remote: this.#raw.peer, tookMs, request, requestSize, responseSize, response });
   }
 }
