@@ -308,6 +308,9 @@ describe('replacing the state', () => {
 describe('a compaction', () => {
   it('ends with the old state, and resolves when the new one is compacted', async () => {
     const { clock, backend, store } = await open(50, 4);
+    // A compaction that is awaited has no pauses, so its time slices must end.
+    let nowMs = 0;
+    vi.spyOn(clock, 'monotonic').mockImplementation(() => (nowMs += 2));
     const { done } = store.compact(180);
     const idle = store.compacted();
     let over = 0;

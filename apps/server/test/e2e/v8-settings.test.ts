@@ -18,8 +18,8 @@ const HEAP_SIZES =
   /^--(heap-growing-percent|(no-)?external-memory-accounted-in-global-limit|semi-space-growth-factor|no-concurrent-array-buffer-sweeping|no-optimize-for-size)$/;
 
 it.each([
-  ['turns off no compiler', 4096, []],
-  ['with a small budget turns off only Maglev', 900, ['--no-maglev']],
+  ['turns off no compiler', 4096, ['--retain-maps-for-n-gc', '--memory-reducer-gc-count']],
+  ['with a small budget turns off only Maglev', 900, ['--no-maglev', '--retain-maps-for-n-gc']],
 ])('a member %s and forces no collection', async (_, mebibytes, expected) => {
   const server = await ServerProcess.start({
     kind: 'kontiki',
