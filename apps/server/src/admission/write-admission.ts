@@ -11,13 +11,13 @@
  * Locks, elections, the JSON gateway, the console and embedded members all write through the KV service, and so through here.
  */
 import { NOSPACE } from '@kontiki/cluster';
-import { type PutRequestView, rpc } from '@kontiki/proto';
+import { PutRequestView, rpc } from '@kontiki/proto';
 import type { EncodedOperation } from '@kontiki/proto/internal';
 import { checkPut, checkTxn } from '@kontiki/rules';
 import { checkDelete } from '@kontiki/rules/internal';
 import { concat, toLatin1 } from '@kontiki/std';
 import { putsOf } from '../apply/puts-of.js';
-import { costOfKey, costOfLease, costOfPut, costOfTxn } from '../apply/quota.js';
+import { costOfKey, costOfLease, costOfTxn } from '../apply/quota.js';
 import type { Waiter } from '../apply/waiter.js';
 import { ServerError } from '../errors.js';
 import type { Parts } from '../member-parts.js';
@@ -42,6 +42,7 @@ export class WriteAdmission {
   readonly #member: Member;
   readonly #maxTxnOps: number;
   readonly #quotas: QuotaGate | undefined;
+  readonly #view = new PutRequestView();
 
   constructor(member: Member, { maxTxnOps, quotas }: WriteAdmissionOptions) {
     this.#member = member;
@@ -51,33 +52,25 @@ export class WriteAdmission {
 
   /** For the fast paths: a valid request in canonical form, whose only write is `put`. */
   encodedPut(operation: Operation, put: PutRequestView, call: WriteCall, waiter: Waiter): void {
-    const member = this.#member;
-    const { keyStart, keyEnd } = put;
-    const bytes = keyEnd - keyStart + put.valueEnd - put.valueStart;
-    checkSpace(member, costOfKey(bytes));
-    if (member.memory?.isLow) checkMemory(member, [{ key: call.message.subarray(keyStart, keyEnd), lease: put.lease }]);
-    const admitted = this.#quotas?.any
-      ? this.#quotas.tryPut(toLatin1(call.message, keyStart, keyEnd), bytes, call, waiter)
-      : waiter;
-    if (admitted === undefined) void this.#submitLater(operation, call, waiter);
-    else this.#log(operation, call.message, call, admitted);
+    this.#checkPutRoom(put, call.message);
+    this.#submitPut(operation, put, call.message, call, waiter);
   }
 
+  /** Any other put is encoded anew, and then admitted like one of the fast path. */
   put(request: rpc.PutRequest, call: WriteCall, waiter: Waiter): void {
-    this.#checkRoom(request);
+    const body = this.#encodePut(request);
     checkPut(request);
-    this.#submit('put', request, call, waiter);
+    this.#submitPut('put', this.#view, body, call, waiter, request.ignoreValue);
   }
 
   txn(request: rpc.TxnRequest, call: WriteCall, waiter: Waiter): void {
-    this.#checkRoom(request);
+    this.#checkTxnRoom(request);
     checkTxn(request, this.#maxTxnOps);
     checkPutsAfterDeletes(request);
     checkDeletes(this.#member, request);
-    if (!copiesSeveralValues(request) && !this.#mayEvadeAlarm(request))
-      return this.#submit('txn', request, call, waiter);
+    if (!copiesSeveralValues(request) && !this.#mayEvadeAlarm(request)) return this.#submitTxn(request, call, waiter);
     this.#checkAgainstState(request)
-      .then(() => (call.cancelled ? undefined : this.#submit('txn', request, call, waiter)))
+      .then(() => (call.cancelled ? undefined : this.#submitTxn(request, call, waiter)))
       .catch((error: unknown) => waiter.failed(error));
   }
 
@@ -98,19 +91,53 @@ export class WriteAdmission {
     if (this.#member.alarms.has(NOSPACE)) throw new ServerError('NoSpace');
   }
 
-  #checkRoom(request: rpc.PutRequest | rpc.TxnRequest): void {
-    checkSpace(this.#member, 'key' in request ? costOfPut(request) : costOfTxn(request));
-    if (this.#member.memory?.isLow) checkMemory(this.#member, 'key' in request ? [request] : putsOf(request));
+  /** Leaves the put in `#view`, and checks that there is room for it. */
+  #encodePut(request: rpc.PutRequest): Uint8Array {
+    const body = rpc.PutRequest.encode(request).finish();
+    // The view stops at an option, but our encoder writes those last.
+    this.#view.read(body, 0, body.length);
+    this.#checkPutRoom(this.#view, body);
+    return body;
   }
 
-  #submit(operation: Operation, request: rpc.PutRequest | rpc.TxnRequest, call: WriteCall, waiter: Waiter): void {
-    const admitted = this.#quotas?.any ? this.#quotas.tryWrite(request, call, waiter) : waiter;
+  #checkPutRoom(put: PutRequestView, body: Uint8Array): void {
+    const member = this.#member;
+    checkSpace(member, costOfKey(bytesOf(put)));
+    if (member.memory?.isLow) checkMemory(member, [{ key: body.subarray(put.keyStart, put.keyEnd), lease: put.lease }]);
+  }
+
+  #submitPut(
+    operation: Operation,
+    put: PutRequestView,
+    body: Uint8Array,
+    call: WriteCall,
+    waiter: Waiter,
+    keepsValue = false,
+  ): void {
+    const admitted = this.#quotas?.any
+      ? this.#quotas.tryPut(
+          toLatin1(body, put.keyStart, put.keyEnd),
+          keepsValue ? undefined : bytesOf(put),
+          call,
+          waiter,
+        )
+      : waiter;
     if (admitted === undefined) void this.#submitLater(operation, call, waiter);
-    else this.#propose(request, call, admitted);
+    else this.#log(operation, body, call, admitted);
   }
 
-  #propose(request: rpc.PutRequest | rpc.TxnRequest, call: WriteCall, admitted: Waiter): void {
-    if ('key' in request) return this.#log('put', rpc.PutRequest.encode(request).finish(), call, admitted);
+  #checkTxnRoom(request: rpc.TxnRequest): void {
+    checkSpace(this.#member, costOfTxn(request));
+    if (this.#member.memory?.isLow) checkMemory(this.#member, putsOf(request));
+  }
+
+  #submitTxn(request: rpc.TxnRequest, call: WriteCall, waiter: Waiter): void {
+    const admitted = this.#quotas?.any ? this.#quotas.tryTxn(request, call, waiter) : waiter;
+    if (admitted === undefined) void this.#submitLater('txn', call, waiter);
+    else this.#logTxn(request, call, admitted);
+  }
+
+  #logTxn(request: rpc.TxnRequest, call: WriteCall, admitted: Waiter): void {
     const { txn, waiter } = mayHaveEtcdUpTo(6, this.#member.membership)
       ? withRevisionChecks(request, admitted)
       : { txn: request, waiter: admitted };
@@ -122,7 +149,7 @@ export class WriteAdmission {
   }
 
   async #submitLater(operation: Operation, call: WriteCall, waiter: Waiter): Promise<void> {
-    const { store, memory } = this.#member;
+    const { store } = this.#member;
     let admitted = waiter;
     try {
       // The transport's limits for requests are shared by all prefixes.
@@ -131,13 +158,18 @@ export class WriteAdmission {
       admitted = await this.#quotas!.admit(request, call, waiter);
       await call.admitAgain();
       while (store.paused !== undefined) await store.paused;
-      this.#checkRoom(request);
-      if (!('key' in request)) checkDeletes({ store, memory }, request);
-      this.#propose(request, call, admitted);
+      if ('key' in request) return this.#log('put', this.#encodePut(request), call, admitted);
+      this.#checkTxnRoom(request);
+      checkDeletes(this.#member, request);
+      this.#logTxn(request, call, admitted);
     } catch (error) {
       admitted.failed(error);
     }
   }
+}
+
+function bytesOf({ keyStart, keyEnd, valueStart, valueEnd }: PutRequestView): number {
+  return keyEnd - keyStart + valueEnd - valueStart;
 }
 
 /** A lease belongs to no prefix, so `UserGate` limits it instead. @throws ServerError NoSpace, RpcError ResourceExhausted */

@@ -164,20 +164,10 @@ export class ServerStateMachine implements AsyncStateMachine<Outcome> {
     const startedMs = this.#ports.state.nowMs();
     const outcome = this.#execute(request, index);
     this.#ports.observe?.(request, outcome, startedMs);
-    this.#notifyWaiter(id, request, outcome);
-    return { id: id === 0n ? undefined : id, outcome };
-  }
-
-  /**
-   * Notifies the proposer of a put, delete or transaction. The proposers of other requests get their outcome from the
-   * raft driver.
-   */
-  #notifyWaiter(id: bigint, request: Request, outcome: Outcome): void {
-    if (request.put === undefined && request.txn === undefined && request.deleteRange === undefined) return;
     const waiter = this.#ports.claim?.(Number(id & 0xffff_ffffn), Number(id >> 32n));
-    if (waiter === undefined) return;
-    if (outcome.ok) waiter.applied(outcome.reply.header?.revision ?? 0, outcome.reply as WriteReply);
-    else waiter.failed(outcome.error);
+    if (outcome.ok) waiter?.applied(outcome.reply.header?.revision ?? 0, outcome.reply as WriteReply);
+    else waiter?.failed(outcome.error, true);
+    return { id: id === 0n ? undefined : id, outcome };
   }
 
   #execute(request: Request, index: number): Outcome {

@@ -15,13 +15,18 @@ export interface Waiter {
   /**
    * The operation is applied on this member.
    * @param revision  for the header of the response
-   * @param result  a reply names versions, which must be read or pinned before this returns
+   * @param result  the reply to a write names versions, which must be read or pinned before this returns
    */
   applied(revision: number, result: ResponseFields | WriteReply): void;
-  /** The operation failed. After a timeout it may still be applied later. */
-  failed(error: unknown): void;
+  /**
+   * The operation failed. After a timeout it may still be applied later.
+   * @param isApplied  the error is the outcome of its entry
+   */
+  failed(error: unknown, isApplied?: boolean): void;
   /** Its client waits no longer. If no leader has accepted the operation, that may fail early. */
   readonly isCancelled?: boolean;
+  /** It is not proposed again if a change of leader loses it. */
+  readonly isTriedOnce?: boolean;
 }
 
 export const NO_FIELDS: ResponseFields = { byteLength: 0, writeTo() {} };

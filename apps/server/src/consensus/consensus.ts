@@ -17,7 +17,7 @@ import type { RequestIds } from './request-ids.js';
 import type { UniformTimeout } from './uniform-timeout.js';
 
 /** For decisions that are made again, on current facts, if their request is lost. */
-const NEVER_RETRIED: Origin = { cancelled: true };
+const NEVER_RETRIED: Origin = { isTriedOnce: true };
 
 export interface ConsensusDependencies {
   readonly memberId: bigint;

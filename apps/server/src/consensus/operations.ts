@@ -1,6 +1,8 @@
 import type { Identity } from '@kontiki/auth';
+import { encodeRequest, headerOf } from '@kontiki/datadir';
 import { type EncodedOperation, maxEntryBytes, writeOperation } from '@kontiki/proto/internal';
 import type { ProposalBatch, RaftError } from '@kontiki/raft';
+import type { Request } from '@kontiki/rules';
 import { varintSize, withMargins } from '@kontiki/std';
 import type { Waiter } from '../apply/waiter.js';
 import { ServerError } from '../errors.js';
@@ -15,8 +17,11 @@ const LARGE_BYTES = BLOCK_BYTES / 8;
 
 export interface OperationsOptions {
   readonly ids: RequestIds;
-  /** Passes a batch to raft. Entries are added to it until raft calls `take`, in the next event-loop iteration. */
-  propose(batch: ProposalBatch): void;
+  /**
+   * Passes a batch to raft. Entries are added to it until raft calls `take`, in the next event-loop iteration.
+   * @param term  if present, only this member may append the entries, as the leader of that term
+   */
+  propose(batch: ProposalBatch, term: number | undefined): void;
   /** Monotonic milliseconds. */
   nowMs(): number;
   /** Limit for the size of the log entry. */
@@ -29,7 +34,7 @@ export interface OperationsOptions {
 }
 
 /**
- * Proposed operations and their waiters. Operations of one event-loop iteration form a batch: one call of raft, one
+ * All proposed requests but membership changes, and their waiters. Operations of one event-loop iteration form a batch: one call of raft, one
  * timestamp, and consecutive ids, so that the waiter of an id is found by its offset in the batch.
  */
 export class Operations {
@@ -61,18 +66,28 @@ export class Operations {
   submit(operation: EncodedOperation, body: Uint8Array, waiter: Waiter, by?: Identity): void {
     const { ids } = this.#options;
     const sequence = ids.advance();
-    const entry = this.#write(operation, body, lowOf(sequence), ids.highOf(sequence), by);
+    this.#add(sequence, this.#write(operation, body, lowOf(sequence), ids.highOf(sequence), by), waiter, undefined);
+  }
+
+  /** Like {@link submit} for a request that is not encoded yet. @param term  see {@link OperationsOptions.propose} */
+  submitRequest(request: Request, waiter: Waiter, by?: Identity, term?: number): void {
+    const { ids } = this.#options;
+    const sequence = ids.advance();
+    this.#add(sequence, encodeRequest({ ...request, header: headerOf(ids.idOf(sequence), by) }), waiter, term);
+  }
+
+  #add(sequence: number, entry: Uint8Array, waiter: Waiter, term: number | undefined): void {
     if (entry.length > this.#options.maxRequestBytes) return waiter.failed(new ServerError('RequestTooLarge'));
     this.#pending++;
-    if (this.#open?.next === sequence) {
+    if (this.#open?.next === sequence && this.#open.term === term) {
       this.#open.add(entry, waiter);
       return;
     }
-    const batch = new Batch(sequence, this.#options.nowMs(), this);
+    const batch = new Batch(sequence, term, this.#options.nowMs(), this);
     batch.add(entry, waiter);
     this.#open = batch;
     this.#batches.push(batch);
-    this.#options.propose(batch);
+    this.#options.propose(batch, term);
   }
 
   /**
@@ -128,6 +143,7 @@ export class Operations {
 
 /** Operations of one event-loop iteration. Invariant: entry `i` and `#waiters[i]` belong to the id `first + i`. */
 class Batch implements ProposalBatch {
+  readonly term: number | undefined;
   readonly #first: number;
   readonly #sinceMs: number;
   readonly #owner: Operations;
@@ -136,7 +152,8 @@ class Batch implements ProposalBatch {
   readonly #waiters: (Waiter | undefined)[] = [];
   #open = 0;
 
-  constructor(first: number, sinceMs: number, owner: Operations) {
+  constructor(first: number, term: number | undefined, sinceMs: number, owner: Operations) {
+    this.term = term;
     this.#first = first;
     this.#sinceMs = sinceMs;
     this.#owner = owner;
@@ -177,7 +194,9 @@ class Batch implements ProposalBatch {
 
   dataToRetry(at: number): Uint8Array | undefined {
     const waiter = this.#waiters[at];
-    return waiter === undefined || waiter.isCancelled === true ? undefined : this.#entries[at];
+    return waiter === undefined || waiter.isCancelled === true || waiter.isTriedOnce === true
+      ? undefined
+      : this.#entries[at];
   }
 
   isAbandoned(from: number, to: number): boolean {

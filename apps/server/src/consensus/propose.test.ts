@@ -1,3 +1,4 @@
+import { decodeRequest } from '@kontiki/datadir';
 import { type ProposalBatch, RaftError } from '@kontiki/raft';
 import { systemClock } from '@kontiki/std/node';
 import { expect, it } from 'vitest';
@@ -5,16 +6,13 @@ import { Proposer, type ProposerOptions } from './propose.js';
 import { RequestIds } from './request-ids.js';
 
 function withBacklog(backlog: number, hasSeenElection = false) {
-  const proposed: bigint[] = [];
+  const terms: (number | undefined)[] = [];
   const batches: ProposalBatch[] = [];
-  const outcome = { ok: true, reply: {} };
   const driver = {
     backlog,
-    proposeBatch: (batch: ProposalBatch) => batches.push(batch),
-    propose: async () => outcome,
-    proposeInTerm: async (id: bigint) => {
-      proposed.push(id);
-      return outcome;
+    proposeBatch(batch: ProposalBatch, term?: number) {
+      batches.push(batch);
+      terms.push(term);
     },
   } as unknown as ProposerOptions['driver'];
   const proposer = new Proposer({
@@ -27,15 +25,60 @@ function withBacklog(backlog: number, hasSeenElection = false) {
     timeoutCondition: () => 'Timeout',
     hasSeenElection: () => hasSeenElection,
   });
-  return { proposer, proposed, batches };
+  const waiterOf = (entry: Uint8Array) => {
+    const { ID } = decodeRequest(entry).header!;
+    return proposer.claim(Number(ID & 0xffff_ffffn), Number(ID >> 32n))!;
+  };
+  return { proposer, terms, batches, waiterOf };
 }
 
 it('the cluster still revokes expired leases when clients are told that there are too many requests', async () => {
-  const { proposer, proposed } = withBacklog(6000);
+  const { proposer, terms } = withBacklog(6000);
   const leaseRevoke = { ID: 7n };
   await expect(proposer.propose({ leaseRevoke })).rejects.toMatchObject({ condition: 'RequestTooManyRequests' });
-  await proposer.propose({ leaseRevoke }, { term: 3 });
-  expect(proposed).toHaveLength(1);
+  void proposer.propose({ leaseRevoke }, { term: 3 });
+  expect(terms).toEqual([3]);
+});
+
+it('requests keep their order, and share a batch only with those that are bound to the same term', () => {
+  const { proposer, terms, batches } = withBacklog(0);
+  const put = () => proposer.submit('put', Uint8Array.of(0x0a, 1, 97), { applied() {}, failed() {} }, undefined);
+  put();
+  for (const term of [undefined, 3, 3, 4]) void proposer.propose({ leaseRevoke: { ID: 7n } }, { term });
+  put();
+  expect(terms).toEqual([undefined, 3, 4, undefined]);
+  expect(batches.map((batch) => batch.take().length)).toEqual([2, 2, 1, 1]);
+});
+
+it('each request gets its own outcome, and the listener learns whether its entry was applied', async () => {
+  const { proposer, batches, waiterOf } = withBacklog(0);
+  const settled: unknown[] = [];
+  proposer.onSettled(({ leaseRevoke }, isApplied) => settled.push([leaseRevoke!.ID, isApplied]));
+  const replies = Promise.allSettled([1n, 2n, 3n].map((ID) => proposer.propose({ leaseRevoke: { ID } })));
+  const [first, second] = batches[0]!.take();
+  waiterOf(second!).failed('no such lease', true);
+  waiterOf(first!).applied(5, { header: { revision: 5 } } as never);
+  batches[0]!.fail(new RaftError('PROPOSAL_TIMED_OUT', 'lost'), 0, 3);
+  expect(await replies).toMatchObject([
+    { value: { header: { revision: 5 } } },
+    { reason: 'no such lease' },
+    { reason: { condition: 'Timeout' } },
+  ]);
+  expect(settled).toEqual([
+    [2n, true],
+    [1n, true],
+    [3n, false],
+  ]);
+  expect(proposer.pending).toBe(0);
+});
+
+it('a request that is tried once waits for a leader, and a cancelled one does not; neither is retried', () => {
+  const { proposer, batches } = withBacklog(0);
+  for (const origin of [{}, { isTriedOnce: true }, { cancelled: true }])
+    void proposer.propose({ leaseRevoke: { ID: 7n } }, origin);
+  const [batch] = batches;
+  expect([0, 1, 2].map((at) => batch!.isAbandoned!(at, at + 1))).toEqual([false, false, true]);
+  expect([0, 1, 2].map((at) => batch!.dataToRetry!(at) !== undefined)).toEqual([true, false, false]);
 });
 
 it('retries of a long write wait for the outcome of earlier ones, and a short write does not', () => {
@@ -49,10 +92,11 @@ it('retries of a long write wait for the outcome of earlier ones, and a short wr
   expect(batches[1]!.take()).toHaveLength(2);
 });
 
-it('a member publishes its attributes however much of its log it has yet to apply', async () => {
-  const { proposer } = withBacklog(1_000_000);
+it('a member publishes its attributes however much of its log it has yet to apply', () => {
+  const { proposer, batches } = withBacklog(1_000_000);
   const clusterMemberAttrSet = { memberID: 1n, memberAttributes: { name: 'a', clientUrls: [] } };
-  await expect(proposer.propose({ clusterMemberAttrSet })).resolves.toEqual({});
+  void proposer.propose({ clusterMemberAttrSet });
+  expect(decodeRequest(batches[0]!.take()[0]!)).toMatchObject({ clusterMemberAttrSet });
 });
 
 it.each([

@@ -1,8 +1,7 @@
 import type { Identity } from '@kontiki/auth';
 import { encodeMemberChange, type MemberChange } from '@kontiki/cluster';
-import { encodeRequest, headerOf } from '@kontiki/datadir';
 import type { EncodedOperation } from '@kontiki/proto/internal';
-import { type MembershipChange, type RaftDriver, RaftError, type RaftErrorCode } from '@kontiki/raft';
+import { type RaftDriver, RaftError, type RaftErrorCode } from '@kontiki/raft';
 import type { Reply, Request } from '@kontiki/rules';
 import { type Clock, pause } from '@kontiki/std';
 import type { Outcome } from '../apply/state-machine.js';
@@ -32,7 +31,7 @@ const CONDITIONS: Partial<Record<RaftErrorCode, Condition>> = {
 const CHANGE_RETRY_MS = 50;
 
 /** On whose behalf a request is proposed. A call of a client is one. */
-export interface Origin {
+export interface Origin extends Pick<Waiter, 'isTriedOnce'> {
   /** The authenticated caller. */
   readonly by?: Identity | undefined;
   /** The request fails unless this member leads in this term; for decisions that a leader makes by its own clock. */
@@ -65,10 +64,7 @@ export class Proposer {
   readonly #options: ProposerOptions;
   readonly #operations: Operations;
   readonly #window: ProposalWindow;
-  /** Of the pending requests of {@link propose}, by id. */
-  readonly #origins = new Map<bigint, Origin>();
-  /** Without those in `#operations` and `#window`. */
-  #pending = 0;
+  #pendingChanges = 0;
   #onFailed: () => void = () => {};
   #onSettled: (request: Request, isApplied: boolean, tookMs: number) => void = () => {};
 
@@ -83,7 +79,7 @@ export class Proposer {
     this.#operations = new Operations({
       ids,
       maxRequestBytes,
-      propose: (batch) => driver.proposeBatch(batch),
+      propose: (batch, term) => driver.proposeBatch(batch, term),
       nowMs: () => clock.monotonic(),
       toServerError: (error, sinceMs) => this.#toServerError(error, sinceMs),
     });
@@ -91,7 +87,7 @@ export class Proposer {
 
   /** Number of requests without an outcome. */
   get pending(): number {
-    return this.#pending + this.#operations.pending + this.#window.waiting;
+    return this.#pendingChanges + this.#operations.pending + this.#window.waiting;
   }
 
   /**
@@ -113,28 +109,31 @@ export class Proposer {
    *   later
    */
   propose(request: Omit<Request, EncodedOperation>, origin: Origin = {}): Promise<Reply> {
-    const { by, term } = origin;
-    const { driver, ids, maxRequestBytes, clock } = this.#options;
-    const id = ids.next();
-    const data = encodeRequest({ ...request, header: headerOf(id, by) });
-    const isRevocation = this.#options.prioritizesRevocation === true && request.leaseRevoke !== undefined;
+    const { by, term, isTriedOnce = false } = origin;
+    const { clock, prioritizesRevocation } = this.#options;
+    const isRevocation = prioritizesRevocation === true && request.leaseRevoke !== undefined;
     // A member that replays its log is ready only after this request, and makes one at a time.
     const isPublication = request.clusterMemberAttrSet !== undefined;
     if (!isPublication && this.#isOverloaded(term !== undefined || isRevocation ? OWN_WORK_FACTOR : 1))
       return Promise.reject(new ServerError('RequestTooManyRequests'));
-    if (data.length > maxRequestBytes) return Promise.reject(new ServerError('RequestTooLarge'));
     const startedMs = clock.monotonic();
-    const outcome = term === undefined ? driver.propose(id, data) : driver.proposeInTerm(id, data, term);
-    this.#origins.set(id, origin);
-    const report = (isApplied: boolean): void => {
-      this.#origins.delete(id);
-      this.#onSettled(request, isApplied, clock.monotonic() - startedMs);
+    const { promise, resolve, reject } = Promise.withResolvers<Reply>();
+    const waiter: Waiter = {
+      applied: (_, reply) => {
+        this.#onSettled(request, true, clock.monotonic() - startedMs);
+        resolve(reply as Reply);
+      },
+      failed: (error, isApplied = false) => {
+        this.#onSettled(request, isApplied, clock.monotonic() - startedMs);
+        reject(error);
+      },
+      get isCancelled() {
+        return origin.cancelled === true;
+      },
+      isTriedOnce,
     };
-    outcome.then(
-      () => report(true),
-      () => report(false),
-    );
-    return this.#replyOf(outcome);
+    this.#operations.submitRequest(request, waiter, by, term);
+    return promise;
   }
 
   /**
@@ -146,52 +145,35 @@ export class Proposer {
     else this.#submitLong(operation, body, waiter, by);
   }
 
-  /** Called by raft before it proposes a lost request of {@link propose} again. */
-  mayRetry(id: bigint): boolean {
-    return this.#origins.get(id)?.cancelled !== true;
-  }
-
   /** Called by the state machine: see {@link Operations.claim}. */
   claim(idLow: number, idHigh: number): Waiter | undefined {
     return this.#operations.claim(idLow, idHigh);
   }
 
-  /** Proposes a membership change, and repeats that until no other one is pending; otherwise as {@link propose}. */
+  /** Like {@link propose}, but through the driver's promise. It is repeated until no other change is pending. */
   async proposeChange(change: MemberChange): Promise<Reply> {
     const { driver, ids, clock, timeoutMs } = this.#options;
     const deadlineMs = clock.monotonic() + timeoutMs;
     for (;;) {
       const id = ids.next();
-      const proposed: MembershipChange = encodeMemberChange(id, change);
+      const sinceMs = clock.monotonic();
+      this.#pendingChanges++;
       try {
-        return await this.#replyOf(driver.proposeChange(id, proposed));
+        const outcome = await driver.proposeChange(id, encodeMemberChange(id, change));
+        if (outcome.ok) return outcome.reply;
+        throw outcome.error;
       } catch (error) {
-        const pending = error instanceof RaftError && error.code === 'CHANGE_PENDING';
-        if (!pending) throw error;
+        if (!(error instanceof RaftError && error.code === 'CHANGE_PENDING')) throw this.#toServerError(error, sinceMs);
         if (clock.monotonic() >= deadlineMs) throw new ServerError('Timeout', { cause: error });
-        await pause(clock, CHANGE_RETRY_MS);
+      } finally {
+        this.#pendingChanges--;
       }
+      await pause(clock, CHANGE_RETRY_MS);
     }
   }
 
   #submitLong(operation: EncodedOperation, body: Uint8Array, waiter: Waiter, by: Identity | undefined): void {
     this.#window.submit(body, waiter, (bytes, counted) => this.#operations.submit(operation, bytes, counted, by));
-  }
-
-  #replyOf(outcome: Promise<Outcome>): Promise<Reply> {
-    const sinceMs = this.#options.clock.monotonic();
-    this.#pending++;
-    return outcome.then(
-      (settled) => {
-        this.#pending--;
-        if (!settled.ok) throw settled.error;
-        return settled.reply;
-      },
-      (error: unknown) => {
-        this.#pending--;
-        throw this.#toServerError(error, sinceMs);
-      },
-    );
   }
 
   /** Converts the error of a request that got no outcome, and counts it. */

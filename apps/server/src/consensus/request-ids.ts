@@ -19,7 +19,10 @@ export class RequestIds {
   }
 
   next(): bigint {
-    const sequence = this.advance();
+    return this.idOf(this.advance());
+  }
+
+  idOf(sequence: number): bigint {
     this.#halves[0] = lowOf(sequence);
     this.#halves[1] = this.highOf(sequence);
     return this.#id[0]!;

@@ -140,7 +140,6 @@ export async function openLocalMember(options: ServerOptions, dependencies: Memb
       tables,
       snapshots,
       claim: (idLow, idHigh) => proposer.claim(idLow, idHigh),
-      mayRetry: (id) => proposer.mayRetry(id),
       onOverQuota: () => member.autopilot.notify({ hasRefusedWrite: true }),
     });
     const { parts, proposer } = createParts(context, { storage, tables, snapshots, raft, memory });

@@ -40,8 +40,6 @@ export interface RaftParts extends Required<Pick<StateMachinePorts, 'claim' | 'o
   readonly storage: MemberStorage;
   readonly tables: MemberTables;
   readonly snapshots: MemberSnapshots;
-  /** Whether a request that was lost with its leader is still wanted. */
-  readonly mayRetry: (id: bigint) => boolean;
 }
 
 export interface StartedRaft {
@@ -183,7 +181,7 @@ export function startRaft(context: StartContext, parts: RaftParts): StartedRaft 
     maxWaitingBytes: 2 * Math.max(dependencies.shares.unapplied, maxRequestBytes),
     ...limits?.catchUp,
     waitTicks: Math.ceil(options.limits.requestTimeoutMs / heartbeatMs),
-    retryLostProposals: parts.mayRetry,
+    retryLostProposals: true,
     readRetryTicks: Math.max(1, Math.ceil(READ_RETRY_MS / heartbeatMs)),
     clock: context.sharedClock,
     ...(dependencies.scheduler && { scheduler: dependencies.scheduler }),

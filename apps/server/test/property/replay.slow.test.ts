@@ -36,6 +36,8 @@ class Replica {
     const told = new Map<bigint, string>();
     const { tables, leases, machine } = await openStateMachine(disk, (low, high) => ({
       applied(revision, result) {
+        // The replies to other requests are compared as `apply` returns them.
+        if (!('outcome' in result || 'byteLength' in result)) return;
         const fields = 'outcome' in result ? fieldsOf(tables, result) : result;
         told.set((BigInt(high) << 32n) | BigInt(low), `${revision} ${Buffer.from(written(fields)).toString('hex')}`);
       },

@@ -150,13 +150,15 @@ export class RaftDriver<Outcome> {
   /**
    * Proposes several entries without a promise for each, for callers with thousands of proposals per second. The state
    * machine itself reports the outcomes; {@link ProposalBatch.fail} is called for entries that get none.
+   *
+   * @param term as in {@link proposeInTerm}
    */
-  proposeBatch(batch: ProposalBatch): void {
+  proposeBatch(batch: ProposalBatch, term?: Term): void {
     if (this.#stopError !== undefined) {
       batch.fail(this.#stopError, 0, Number.MAX_SAFE_INTEGER);
       return;
     }
-    this.#proposalQueue.add(batch, this.#tick);
+    this.#proposalQueue.add(batch, this.#tick, { term });
     this.#schedule();
   }
 

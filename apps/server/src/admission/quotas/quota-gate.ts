@@ -61,18 +61,23 @@ export class QuotaGate {
     return this.#table.accounts.length > 0;
   }
 
-  /** Like {@link tryWrite} for one put. Far from the limits, it does not look up the key. @param bytes  of key and value */
-  tryPut(key: Key, bytes: number, call: WriteCall, waiter: Waiter): Waiter | undefined {
+  /**
+   * Like {@link tryTxn} for one put. Far from the limits, it does not look up the key.
+   * @param putBytes  of key and value; `undefined` if the put keeps the stored value
+   */
+  tryPut(key: Key, putBytes: number | undefined, call: WriteCall, waiter: Waiter): Waiter | undefined {
     const account = this.#table.accountOf(key);
     if (account === undefined) return waiter;
     if (account.delayMs(call.startedMs) > 0) return undefined;
+    if (putBytes === undefined && account.limits.maxWriteBytes > 0) return undefined;
+    const bytes = putBytes ?? this.#member.store.totals.sizeOf(key) ?? 0;
     if (account.hasRoom(1, bytes)) return new Reservation(account, 1, bytes, waiter).reserveRoom(1, bytes);
     const grows = bytes > (this.#member.store.totals.sizeOf(key) ?? 0);
     return grows ? undefined : new Reservation(account, 1, bytes, waiter);
   }
 
-  /** Admits a write that is certainly within its quotas. @returns `undefined` if {@link admit} must decide */
-  tryWrite(request: WriteRequest, call: WriteCall, waiter: Waiter): Waiter | undefined {
+  /** Admits a transaction that is certainly within its quotas. @returns `undefined` if {@link admit} must decide */
+  tryTxn(request: rpc.TxnRequest, call: WriteCall, waiter: Waiter): Waiter | undefined {
     const shares = this.#sharesOf(request);
     if (shares.some((share) => hasLimitedCopies(share) || share.account.delayMs(call.startedMs) > 0)) return undefined;
     const reservations = reserveRate(shares, waiter);
@@ -130,8 +135,7 @@ export class QuotaGate {
       const key = toLatin1(put.key);
       const account = this.#table.accountOf(key);
       if (account === undefined) continue;
-      const share = shares.get(account) ?? { account, puts: [], putBytes: 0 };
-      shares.set(account, share);
+      const share = shares.getOrInsertComputed(account, () => ({ account, puts: [], putBytes: 0 }));
       share.puts.push(put);
       share.putBytes += put.ignoreValue ? (this.#member.store.totals.sizeOf(key) ?? 0) : key.length + put.value.length;
     }
