@@ -1,46 +1,17 @@
+/* What etcd requires of the names, dates and key of a certificate. Each check throws an Error that names the flaw. */
 import { isUtf8 } from 'node:buffer';
 import type { X509Certificate } from 'node:crypto';
 import { toLatin1 } from '@kontiki/std';
-import { type Element, Tag } from './der.js';
-import { DerCursor, demand } from './der-cursor.js';
-import { checkExtensions } from './extension-syntax.js';
+import { Tag } from './der.js';
+import { DerCursor, demand, type Element } from './der-cursor.js';
 
-const Field = { Version: 0xa0, IssuerId: 0x81, SubjectId: 0x82, Extensions: 0xa3 } as const;
 const Text = { Numeric: 0x12, Printable: 0x13, Teletex: 0x14, Ascii: 0x16, Bmp: 0x1e } as const;
 const Key = { Rsa: '1.2.840.113549.1.1.1', Ec: '1.2.840.10045.2.1', Ed25519: '1.3.101.112' } as const;
 /** P-224, P-256, P-384 and P-521. */
 const CURVES: readonly string[] = ['1.3.132.0.33', '1.2.840.10045.3.1.7', '1.3.132.0.34', '1.3.132.0.35'];
 const UNCOMPRESSED = 4;
 
-/**
- * Checks that etcd could parse a certificate. OpenSSL tolerates much more, and so does `readFields`, with which
- * `kontikictl` describes and renews such certificates.
- *
- * @throws Error that names the invalid part
- * @see RFC 5280 §4.1
- */
-export function checkSyntax(x509: X509Certificate): void {
-  const certificate = new DerCursor(x509.raw).enter();
-  const fields = certificate.enter();
-  const version = 1 + (fields.optional(Field.Version)?.int64() ?? 0);
-  demand(version >= 1 && version <= 3, 'invalid version');
-  demand(fields.integer() >= 0n, 'negative serial number');
-  const algorithm = fields.enter();
-  demand(Buffer.compare(algorithm.bytes, certificate.enter().bytes) === 0, 'two different signature algorithms');
-  algorithm.objectId();
-  if (algorithm.hasMore) algorithm.next();
-  checkName(fields.enter());
-  const validity = fields.enter();
-  demand(isTime(validity.next(), x509.validFrom) && isTime(validity.next(), x509.validTo), 'invalid date');
-  checkName(fields.enter());
-  checkKey(fields.enter(), x509);
-  if (version === 1) return;
-  fields.optional(Field.IssuerId);
-  fields.optional(Field.SubjectId);
-  if (version === 3 && fields.hasMore) checkExtensions(fields.enter(Field.Extensions).enter());
-}
-
-function checkName(name: DerCursor): void {
+export function checkName(name: DerCursor): void {
   for (const part of name.each(Tag.Set)) {
     for (const attribute of part.each()) {
       attribute.objectId();
@@ -69,6 +40,10 @@ function isText({ tag, contents }: Element): boolean {
   }
 }
 
+export function checkValidity(validity: DerCursor, x509: X509Certificate): void {
+  demand(isTime(validity.next(), x509.validFrom) && isTime(validity.next(), x509.validTo), 'invalid date');
+}
+
 /** @param printed  by OpenSSL, which checks the calendar */
 function isTime({ tag, contents }: Element, printed: string): boolean {
   const digits = /^(\d+)(?:Z|[+-](?!0000)\d{4})$/.exec(toLatin1(contents))?.[1]?.length;
@@ -76,12 +51,12 @@ function isTime({ tag, contents }: Element, printed: string): boolean {
   return hasLength && /\d/.test(printed);
 }
 
-function checkKey(info: DerCursor, x509: X509Certificate): void {
+export function checkKey(info: DerCursor, x509: X509Certificate): void {
   const algorithm = info.enter();
   const type = algorithm.objectId();
   const bits = info.bitString();
   if (type === Key.Rsa) {
-    const numbers = new DerCursor(bits.subarray(1)).enter();
+    const numbers = new DerCursor(bits.subarray(1), true).enter();
     demand(algorithm.optional(Tag.Null) !== undefined && numbers.integer() > 0n && numbers.int64() > 0, 'invalid key');
   } else if (type === Key.Ec) {
     demand(algorithm.isAt(Tag.ObjectId) && CURVES.includes(algorithm.objectId()), 'unsupported elliptic curve');

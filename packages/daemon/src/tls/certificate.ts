@@ -1,7 +1,7 @@
 import { createHash, type X509Certificate } from 'node:crypto';
 import { isIP } from 'node:net';
-import { readAlternativeNames } from './certificate-fields.js';
-import type { Element } from './der.js';
+import { readFields } from './certificate-fields.js';
+import type { Element } from './der-cursor.js';
 import { Form } from './general-names.js';
 import { serialOf } from './revocations.js';
 
@@ -27,7 +27,8 @@ export class PeerCertificate {
     this.anchor = anchor;
     this.commonName = commonNameOf(certificate);
     this.serials = [...presentedWith(certificate), ...issuers].map(({ serialNumber }) => serialOf(serialNumber));
-    const alternatives = readAlternativeNames(certificate);
+    // Node's `subjectAltName` throws for an empty list, which etcd accepts.
+    const alternatives = readFields(certificate).alternativeNames;
     this.hasAlternativeNames = alternatives.length > 0;
     this.hostnames = alternatives.filter(({ tag }) => tag === Form.Dns).map(hostnameOf);
     this.hasAddresses = alternatives.some(({ tag }) => tag === Form.Address);

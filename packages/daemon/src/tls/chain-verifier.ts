@@ -1,10 +1,9 @@
 import { X509Certificate } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
-import { type CertificateFields, type Purpose, readFields } from './certificate-fields.js';
-import { checkSyntax } from './certificate-syntax.js';
+import type { Purpose } from './certificate-extensions.js';
+import { type CertificateFields, readFields } from './certificate-fields.js';
 import { allowsNames } from './name-constraints.js';
 import { pemBlocks } from './pem.js';
-import { mapsAnyPolicy } from './policy-mappings.js';
 
 export type ChainVerdict =
   /** `intermediates` are the CAs between the certificate and `anchor`, the one of the CA file. */
@@ -110,8 +109,7 @@ export class ChainVerifier {
 }
 
 function parse(x509: X509Certificate): CertificateFields {
-  checkSyntax(x509);
-  return readFields(x509);
+  return readFields(x509, { isStrict: true });
 }
 
 /** A holder appears in a path only once, even with several certificates. */
@@ -165,7 +163,25 @@ function problemOfIssuers(path: Path, options: VerifyOptions): string | undefine
   return mapsAnyPolicy(path.slice(1, -1).reverse()) ? 'certificate has an invalid policy mapping' : undefined;
 }
 
-/** `checkSyntax` has checked the curve. */
+/**
+ * Whether a mapping from or to `anyPolicy` takes effect. Nothing else about policies invalidates a chain that requires
+ * no explicit policy.
+ *
+ * @param intermediates  from the anchor down
+ * @see RFC 5280 §6.1.4
+ */
+function mapsAnyPolicy(intermediates: Path): boolean {
+  let mappingsLeft = Number.POSITIVE_INFINITY;
+  for (const each of intermediates) {
+    if (!each.hasPolicies || mappingsLeft === 0) return false;
+    if (each.mapsAnyPolicy) return true;
+    if (!each.subject.equals(each.issuer)) mappingsLeft--;
+    mappingsLeft = Math.min(mappingsLeft, each.maxMappings ?? mappingsLeft);
+  }
+  return false;
+}
+
+/** `checkKey` has checked the curve. */
 function hasSecureKey({
   publicKey: { asymmetricKeyType: type, asymmetricKeyDetails: details },
 }: X509Certificate): boolean {

@@ -1,5 +1,5 @@
 /**
- * The subset of DER that certificates and revocation lists need.
+ * The tags of DER, and the encoding of what certificates need. `der-cursor.ts` reads it.
  * @see ITU-T X.690
  */
 
@@ -16,38 +16,6 @@ export const Tag = {
   Sequence: 0x30,
   Set: 0x31,
 } as const;
-
-export interface Element {
-  readonly tag: number;
-  readonly contents: Uint8Array;
-}
-
-/** Decodes a sequence of values. @throws Error if the bytes are malformed or truncated */
-export function readDer(bytes: Uint8Array): readonly Element[] {
-  const elements: Element[] = [];
-  for (let at = 0; at < bytes.length;) {
-    const { element, end } = readElement(bytes, at);
-    elements.push(element);
-    at = end;
-  }
-  return elements;
-}
-
-/** Decodes the value at an offset. @throws Error if it is malformed or truncated */
-export function readElement(bytes: Uint8Array, start: number): { readonly element: Element; readonly end: number } {
-  let length = bytes[start + 1] ?? Number.NaN;
-  let at = start + 2;
-  if (length >= 0x80) {
-    const digits = length - 0x80;
-    // 0 is the indefinite form, which DER does not allow; more than 4 is longer than any file.
-    if (digits === 0 || digits > 4) throw new Error('malformed DER: invalid length');
-    length = 0;
-    for (let i = 0; i < digits; i++) length = length * 256 + (bytes[at++] ?? Number.NaN);
-  }
-  const end = at + length;
-  if (!(end <= bytes.length)) throw new Error('malformed DER: truncated');
-  return { element: { tag: bytes[start]!, contents: bytes.subarray(at, end) }, end };
-}
 
 export function der(tag: number, ...parts: readonly Uint8Array[]): Buffer {
   const contents = Buffer.concat(parts);

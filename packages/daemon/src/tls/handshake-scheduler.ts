@@ -23,9 +23,7 @@ export class HandshakeScheduler {
   /** @param start  starts the handshake; called at once if there is time left in the slice */
   schedule(address: string, start: () => void): void {
     if (!this.#pausing) return this.#run(start);
-    const queue = this.#queues.get(address);
-    if (queue === undefined) this.#queues.set(address, [start]);
-    else queue.push(start);
+    this.#queues.getOrInsert(address, []).push(start);
   }
 
   #run(start: () => void): void {

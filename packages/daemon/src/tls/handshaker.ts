@@ -13,7 +13,8 @@ import type { Clock, Logger } from '@kontiki/std';
 import { explainTlsRefusal, systemResolver } from '@kontiki/std/node';
 import { remoteAddressOf, unmapped } from '../address/remote-address.js';
 import { keyIdOf, PeerCertificate, presentedWith } from './certificate.js';
-import { type Purpose, readFields } from './certificate-fields.js';
+import type { Purpose } from './certificate-extensions.js';
+import { readFields } from './certificate-fields.js';
 import { findRevoked, identityOf, rejectionReason } from './certificate-policy.js';
 import { ChainVerifier } from './chain-verifier.js';
 import { checkPeerAddress, type NameService } from './check-peer-address.js';
@@ -113,8 +114,7 @@ export class TlsHandshaker {
     const ids = new Map<X509Certificate, string>();
     for (const { anchor, commonName, fromMs, untilMs } of this.#open.values()) {
       if (anchor === undefined) continue;
-      if (!ids.has(anchor)) ids.set(anchor, keyIdOf(anchor));
-      yield { ca: ids.get(anchor)!, name: commonName ?? '', fromMs, untilMs };
+      yield { ca: ids.getOrInsertComputed(anchor, keyIdOf), name: commonName ?? '', fromMs, untilMs };
     }
   }
 

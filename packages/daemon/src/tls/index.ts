@@ -1,6 +1,7 @@
 /** Certificates, their reloading, and handshakes. */
 export { commonNameOf, keyIdOf, PeerCertificate, presentedWith } from './certificate.js';
-export { type Purpose, readFields } from './certificate-fields.js';
+export type { Purpose } from './certificate-extensions.js';
+export { readFields } from './certificate-fields.js';
 export { ChainVerifier } from './chain-verifier.js';
 export { createTlsHandshaker } from './create-handshaker.js';
 export { CredentialReloader, type CredentialReloaderOptions } from './credential-reloader.js';

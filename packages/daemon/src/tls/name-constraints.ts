@@ -1,7 +1,7 @@
 import { isIP } from 'node:net';
 import { toLatin1 } from '@kontiki/std';
 import type { CertificateFields } from './certificate-fields.js';
-import { type Element, readDer } from './der.js';
+import { DerCursor, type Element } from './der-cursor.js';
 import { Form, hostOfUri, isDomain, parseMailbox } from './general-names.js';
 
 /** The beginning of an IPv4 address in IPv6 form. */
@@ -104,7 +104,7 @@ function isWithin({ tag, contents }: Element, base: Uint8Array, isExclusion: boo
       return host === undefined || isIP(host) !== 0 ? undefined : isInDomain(host, constraint);
     }
     case Form.Directory:
-      return isInDirectory(readDer(contents)[0]!.contents, base);
+      return isInDirectory(new DerCursor(contents).next().contents, base);
     default:
       return undefined;
   }
@@ -119,14 +119,14 @@ function isInDomain(host: string, domain: string): boolean | undefined {
 /** Whether a distinguished name begins with the parts of `base`. */
 function isInDirectory(name: Uint8Array, base: Uint8Array): boolean {
   const parts = partsOf(name);
-  return partsOf(readDer(base)[0]!.contents).every((part, i) => part === parts[i]);
+  return partsOf(new DerCursor(base).next().contents).every((part, i) => part === parts[i]);
 }
 
 /** Without regard to case, spacing and the type of string. */
 function partsOf(name: Uint8Array): readonly string[] {
-  return readDer(name).map((part) => {
-    const attributes = readDer(part.contents).map(({ contents }) => {
-      const [type, value] = readDer(contents);
+  return new DerCursor(name).rest().map((part) => {
+    const attributes = new DerCursor(part.contents).rest().map(({ contents }) => {
+      const [type, value] = new DerCursor(contents).rest();
       return JSON.stringify([...type!.contents, textOf(value!.contents).replaceAll('\0', '').trim().split(/\s+/)]);
     });
     return attributes.sort().join();

@@ -1,4 +1,5 @@
-import { readDer, readElement, Tag } from './der.js';
+import { Tag } from './der.js';
+import { DerCursor } from './der-cursor.js';
 import { pemBlocks, pemText } from './pem.js';
 
 /**
@@ -15,9 +16,9 @@ export function revokedSerials(file: Uint8Array): ReadonlySet<string> {
   const serials = new Set<string>();
   for (const list of lists) {
     for (const entry of entriesOf(list)) {
-      const [serial] = readDer(entry);
-      if (serial?.tag !== Tag.Integer) throw new Error('malformed certificate revocation list');
-      serials.add(serialOf(Buffer.from(serial.contents).toString('hex')));
+      const fields = new DerCursor(entry);
+      if (!fields.isAt(Tag.Integer)) throw new Error('malformed certificate revocation list');
+      serials.add(serialOf(fields.next().contents.toHex()));
     }
   }
   return serials;
@@ -28,7 +29,9 @@ function derListsOf(file: Uint8Array): readonly Uint8Array[] {
   const lists: Uint8Array[] = [];
   for (let at = 0; at < file.length;) {
     try {
-      const list = file.subarray(at, readElement(file, at).end);
+      const cursor = new DerCursor(file.subarray(at));
+      cursor.next();
+      const list = file.subarray(at, file.length - cursor.unread.length);
       entriesOf(list);
       lists.push(list);
       at += list.length;
@@ -53,15 +56,15 @@ export function serialOf(hex: string): string {
 }
 
 function entriesOf(list: Uint8Array): readonly Uint8Array[] {
-  const [whole, ...more] = readDer(list);
-  const [signed] = whole?.tag === Tag.Sequence ? readDer(whole.contents) : [];
+  const [whole, ...more] = new DerCursor(list).rest();
+  const [signed] = whole?.tag === Tag.Sequence ? new DerCursor(whole.contents).rest() : [];
   if (signed?.tag !== Tag.Sequence || more.length > 0) throw new Error('is not a certificate revocation list');
-  const fields = readDer(signed.contents);
+  const fields = new DerCursor(signed.contents).rest();
   // Version (optional), algorithm, issuer, this update, next update (optional), then the entries.
   let at = fields[0]?.tag === Tag.Integer ? 3 : 2;
   const isTime = (): boolean => fields[at]?.tag === Tag.UtcTime || fields[at]?.tag === Tag.GeneralizedTime;
   if (!isTime()) throw new Error('is not a certificate revocation list');
   while (isTime()) at++;
   const entries = fields[at];
-  return entries?.tag === Tag.Sequence ? readDer(entries.contents).map(({ contents }) => contents) : [];
+  return entries?.tag === Tag.Sequence ? new DerCursor(entries.contents).rest().map(({ contents }) => contents) : [];
 }
