@@ -3,7 +3,7 @@
  * state.
  */
 import { rpc } from '@kontiki/proto';
-import { IntervalTree, toLatin1 } from '@kontiki/std';
+import { RangeRows, toLatin1 } from '@kontiki/std';
 import { RequestError } from './request-error.js';
 
 const LAST_SORT_ORDER = 2;
@@ -121,13 +121,13 @@ function checkBranch(ops: readonly rpc.RequestOp[]): BranchWrites {
 /** Deleted ranges. As in etcd's check, an end of one zero byte is not an open end here but a key before all others. */
 class Deletes {
   readonly #points = new Set<string>();
-  /** By index in the list, because a range may be deleted twice. */
-  readonly #ranges = new IntervalTree<number>();
+  /** By index in the list, because a range may be deleted twice. Absent for most transactions. */
+  #ranges: RangeRows | undefined;
   readonly #list: (readonly [start: string, end: string])[] = [];
 
   add(start: string, end: string): void {
     if (end === '') this.#points.add(start);
-    else if (start < end) this.#ranges.add(start, end, this.#list.length);
+    else if (start < end) (this.#ranges ??= new RangeRows()).add(this.#list.length, { start, end, single: false });
     this.#list.push([start, end]);
   }
 
@@ -138,8 +138,7 @@ class Deletes {
   cover(key: string): boolean {
     if (this.#list.length === 0) return false;
     if (this.#points.has(key)) return true;
-    for (const _ of this.#ranges.stab(key)) return true;
-    return false;
+    return this.#ranges !== undefined && this.#ranges.overlapping(key, `${key}\0`).length > 0;
   }
 }
 

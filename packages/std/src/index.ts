@@ -87,10 +87,12 @@ export { type Counter, type Gauge, type Histogram, noopCounter, noopGauge, noopH
 export { PagedArray } from './paged-array.js';
 export { PagedColumn } from './paged-column.js';
 export { type Random, SeededRandom } from './random.js';
+export { RangeRows, type RowRange } from './range-rows.js';
 export { replaceFile } from './replace-file.js';
 export { type Backoff, backoffMs, pause, type RetryOptions, retry } from './retry.js';
 export { type Permit, type PermitOptions, Semaphore } from './semaphore.js';
 export { type Synchronous, synchronous } from './synchronous.js';
+export { growColumn, INITIAL_LENGTH, NO_ROW } from './typed-columns.js';
 export { describeValue, hasTag, isBytes, isObject } from './value-types.js';
 export {
   bigVarintSize,

@@ -1,7 +1,6 @@
+import { growColumn, INITIAL_LENGTH, NO_ROW, RangeRows } from '@kontiki/std';
 import type { Event, Key, KeyRange } from '../types.js';
-import { ColumnarRangeIndex } from './columnar-range-index.js';
 import type { SharedEvent } from './shared-event.js';
-import { growColumn, INITIAL_LENGTH, NO_ROW } from './typed-columns.js';
 import type { WatcherTable } from './watcher-table.js';
 
 /** The events a watcher receives, and their form. */
@@ -25,7 +24,7 @@ export class WatcherGroups {
   readonly #table: WatcherTable;
   /** Groups that receive no events below a revision. */
   readonly #minRevisions = new Map<number, number>();
-  #ranges!: ColumnarRangeIndex;
+  #ranges!: RangeRows;
   /** Filters and `prevKv`, as flags. */
   #options!: Uint8Array;
   #watcherCounts!: Int32Array;
@@ -133,7 +132,7 @@ export class WatcherGroups {
   }
 
   #clear(): void {
-    this.#ranges = new ColumnarRangeIndex();
+    this.#ranges = new RangeRows();
     this.#options = new Uint8Array(INITIAL_LENGTH);
     this.#watcherCounts = new Int32Array(INITIAL_LENGTH);
     this.#memberCounts = new Int32Array(INITIAL_LENGTH);

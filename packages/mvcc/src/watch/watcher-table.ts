@@ -1,4 +1,4 @@
-import { growColumn, INITIAL_LENGTH, NO_ROW } from './typed-columns.js';
+import { growColumn, INITIAL_LENGTH, NO_ROW } from '@kontiki/std';
 
 /** Flags of a watcher. One that is neither synced nor unsynced has ended, or its number is free. */
 export const SYNCED = 1;

@@ -1,9 +1,12 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { between, contains, from, single } from '../range.js';
-import type { KeyRange } from '../types.js';
-import { ColumnarRangeIndex } from './columnar-range-index.js';
+import { RangeRows, type RowRange } from './range-rows.js';
 import { NO_ROW } from './typed-columns.js';
+
+const single = (start: string): RowRange => ({ start, end: `${start}\0`, single: true });
+const between = (start: string, end: string | null): RowRange => ({ start, end, single: false });
+const from = (start: string): RowRange => between(start, null);
+const contains = ({ start, end }: RowRange, at: string): boolean => start <= at && (end === null || at < end);
 
 /** Short keys of few letters, with the lowest and the highest byte: ranges overlap, nest and touch. */
 const key = fc.string({ unit: fc.constantFrom('\0', 'a', 'b', '\xff'), maxLength: 3 });
@@ -16,8 +19,8 @@ const range = fc.oneof(
     .map(([start, end]) => between(start, end)),
 );
 
-const isSame = (a: KeyRange, b: KeyRange): boolean => a.start === b.start && a.end === b.end && a.single === b.single;
-const visited = (index: ColumnarRangeIndex, at: string): number[] => {
+const isSame = (a: RowRange, b: RowRange): boolean => a.start === b.start && a.end === b.end && a.single === b.single;
+const visited = (index: RangeRows, at: string): number[] => {
   const rows: number[] = [];
   index.forEachAt(at, (row) => rows.push(row));
   return rows.sort((a, b) => a - b);
@@ -30,9 +33,9 @@ it('finds the same rows as a linear search, after any additions and deletions', 
   );
   await fc.assert(
     fc.property(fc.array(step, { maxLength: 150 }), fc.array(key), (steps, lookups) => {
-      const index = new ColumnarRangeIndex();
+      const index = new RangeRows();
       /** The reference model. */
-      const list: (KeyRange | undefined)[] = [];
+      const list: (RowRange | undefined)[] = [];
       for (const { added, deleted } of steps) {
         if (added !== undefined) {
           // The lowest free row.
@@ -48,7 +51,7 @@ it('finds the same rows as a linear search, after any additions and deletions', 
           index.delete(row);
         }
       }
-      const rows = [...list.entries()].filter((entry): entry is [number, KeyRange] => entry[1] !== undefined);
+      const rows = [...list.entries()].filter((entry): entry is [number, RowRange] => entry[1] !== undefined);
       for (const at of lookups) {
         expect(visited(index, at)).toEqual(rows.filter(([, one]) => contains(one, at)).map(([row]) => row));
       }
@@ -70,7 +73,7 @@ it('finds the same rows as a linear search, after any additions and deletions', 
 });
 
 it('stays balanced when many ranges are added and deleted in order', () => {
-  const index = new ColumnarRangeIndex();
+  const index = new RangeRows();
   const count = 30_000;
   const name = (i: number): string => `/watched/${String(i).padStart(6, '0')}`;
   for (let i = 0; i < count; i++) index.add(i, between(`${name(i)}/`, `${name(i)}0`));

@@ -1,22 +1,30 @@
-import { PagedArray } from '@kontiki/std';
-import type { Key, KeyRange } from '../types.js';
+import { PagedArray } from './paged-array.js';
 import { growColumn, INITIAL_LENGTH, NO_ROW } from './typed-columns.js';
+
+/** A half-open range of latin1 strings. */
+export interface RowRange {
+  readonly start: string;
+  /** `null`: no upper bound. */
+  readonly end: string | null;
+  /** It contains only `start`. */
+  readonly single: boolean;
+}
 
 /** Stored as the end of a single-key range. No other range ends there. */
 const SINGLE = '';
 
 /**
- * Rows of a table by key range. Like `RangeIndex`, but in typed arrays, since objects would take too much memory for very many rows.
+ * Rows of a table by key range. They are in typed arrays, since objects would take too much memory for very many rows.
  *
  * Single-key ranges are in a hash map; rows with the same key are linked by `#left`. The other ranges form an interval tree: an AVL tree in
  * order of (start, end, row) in which every row knows the one in its subtree that ends last (Cormen et al., "Introduction to Algorithms",
  * §14.3).
  */
-export class ColumnarRangeIndex {
-  readonly #byKey = new Map<Key, number>();
-  readonly #starts = new PagedArray<Key>();
+export class RangeRows {
+  readonly #byKey = new Map<string, number>();
+  readonly #starts = new PagedArray<string>();
   /** `null`: no upper bound. */
-  readonly #ends = new PagedArray<Key | null>();
+  readonly #ends = new PagedArray<string | null>();
   #left = new Int32Array(INITIAL_LENGTH);
   #right = new Int32Array(INITIAL_LENGTH);
   /** The row of the subtree with the highest end. */
@@ -25,7 +33,7 @@ export class ColumnarRangeIndex {
   #root = NO_ROW;
 
   /** The row must not have a range yet. */
-  add(row: number, { start, end, single }: KeyRange): void {
+  add(row: number, { start, end, single }: RowRange): void {
     if (row >= this.#left.length) this.#grow(row + 1);
     this.#starts.set(row, start);
     this.#ends.set(row, single ? SINGLE : end);
@@ -44,14 +52,14 @@ export class ColumnarRangeIndex {
     this.#ends.set(row, SINGLE);
   }
 
-  rangeOf(row: number): KeyRange {
+  rangeOf(row: number): RowRange {
     const start = this.#starts.get(row)!;
     const end = this.#endOf(row);
     return end === SINGLE ? { start, end: `${start}\0`, single: true } : { start, end, single: false };
   }
 
   /** @returns the first row with exactly this range that `matches`, or {@link NO_ROW} */
-  find({ start, end, single }: KeyRange, matches: (row: number) => boolean): number {
+  find({ start, end, single }: RowRange, matches: (row: number) => boolean): number {
     if (!single) return this.#find(this.#root, start, end, matches);
     let row = this.#byKey.get(start) ?? NO_ROW;
     while (row !== NO_ROW && !matches(row)) row = this.#left[row]!;
@@ -59,15 +67,22 @@ export class ColumnarRangeIndex {
   }
 
   /** Calls `visit` with every row whose range contains the key. `visit` must not change the index. */
-  forEachAt(key: Key, visit: (row: number) => void): void {
+  forEachAt(key: string, visit: (row: number) => void): void {
     // Even an empty map would hash the key.
     const first = this.#byKey.size === 0 ? undefined : this.#byKey.get(key);
     for (let row = first ?? NO_ROW; row !== NO_ROW; row = this.#left[row]!) visit(row);
-    this.#visitAt(this.#root, key, visit);
+    this.#visit(this.#root, key, key, true, visit);
   }
 
-  #endOf(row: number): Key | null {
-    return this.#ends.get(row) as Key | null;
+  /** The rows whose ranges overlap one that is not empty, in order. Those of single keys are left out. */
+  overlapping(start: string, end: string | null): readonly number[] {
+    const rows: number[] = [];
+    this.#visit(this.#root, start, end, false, (row) => rows.push(row));
+    return rows;
+  }
+
+  #endOf(row: number): string | null {
+    return this.#ends.get(row) as string | null;
   }
 
   #grow(rows: number): void {
@@ -78,7 +93,7 @@ export class ColumnarRangeIndex {
     this.#heights = growColumn(this.#heights, length);
   }
 
-  #deleteSingle(key: Key, row: number): void {
+  #deleteSingle(key: string, row: number): void {
     const first = this.#byKey.get(key)!;
     const next = this.#left[row]!;
     if (first !== row) {
@@ -90,7 +105,7 @@ export class ColumnarRangeIndex {
   }
 
   /** @returns a negative number if the range sorts before that of the row, 0 if they are equal */
-  #compare(start: Key, end: Key | null, row: number): number {
+  #compare(start: string, end: string | null, row: number): number {
     const other = this.#starts.get(row)!;
     if (start !== other) return start < other ? -1 : 1;
     const otherEnd = this.#endOf(row);
@@ -180,7 +195,7 @@ export class ColumnarRangeIndex {
     return isBelow(this.#endOf(row), this.#endOf(other)) ? other : row;
   }
 
-  #find(node: number, start: Key, end: Key | null, matches: (row: number) => boolean): number {
+  #find(node: number, start: string, end: string | null, matches: (row: number) => boolean): number {
     if (node === NO_ROW) return NO_ROW;
     const order = this.#compare(start, end, node);
     if (order !== 0) return this.#find(order < 0 ? this.#left[node]! : this.#right[node]!, start, end, matches);
@@ -189,13 +204,15 @@ export class ColumnarRangeIndex {
     return matches(node) ? node : this.#find(this.#right[node]!, start, end, matches);
   }
 
-  #visitAt(from: number, key: Key, visit: (row: number) => void): void {
+  /** Visits the ranges that overlap the one from `key` to `end`. */
+  #visit(from: number, key: string, end: string | null, includesEnd: boolean, visit: (row: number) => void): void {
     let node = from;
-    // If no range of the subtree ends above the key, none contains it.
+    // If no range of the subtree ends above the key, none overlaps.
     while (node !== NO_ROW && isBelow(key, this.#endOf(this.#last[node]!))) {
-      this.#visitAt(this.#left[node]!, key, visit);
+      this.#visit(this.#left[node]!, key, end, includesEnd, visit);
       // The ranges on the right start even later.
-      if (key < this.#starts.get(node)!) return;
+      const start = this.#starts.get(node)!;
+      if (end !== null && (includesEnd ? end < start : end <= start)) return;
       if (isBelow(key, this.#endOf(node))) visit(node);
       node = this.#right[node]!;
     }
@@ -203,6 +220,6 @@ export class ColumnarRangeIndex {
 }
 
 /** Compares upper bounds; `null` is none, above all keys. */
-function isBelow(a: Key | null, b: Key | null): boolean {
+function isBelow(a: string | null, b: string | null): boolean {
   return a !== null && (b === null || a < b);
 }

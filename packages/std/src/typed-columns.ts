@@ -1,7 +1,7 @@
 /** No row. */
 export const NO_ROW = -1;
 
-/** Initial length of a column: short enough to cost nothing for a store without watchers. */
+/** Initial length of a column: short enough to cost nothing for an empty table. */
 export const INITIAL_LENGTH = 64;
 
 /** @returns a longer copy of the column, filled up with zeros */
