@@ -19,6 +19,26 @@ export interface Step {
   readonly command?: string;
   /** The same command, unquoted. */
   readonly invocation?: Invocation;
+  /** Names the condition with which the text begins. `otherwise` holds if the step before does not apply. */
+  readonly condition?: string;
+  /** What the text asks for. Absent if that is only the command, or is advice that needs a person. */
+  readonly action?: Action;
+}
+
+/** A step as data. The step's command, if it has one, is a part of it. */
+export interface Action {
+  readonly kind:
+    | ('decide' | 'stop-clients' | 'issue-certificates' | 'repair-links-later' | 'await-serving' | 'when-healthy')
+    | ('start' | 'start-all' | 'start-missing' | 'stop' | 'restart' | 'restart-together' | 'force' | 'convert')
+    | ('copy-directory' | 'keep-copy' | 'move-aside' | 'move-all-aside' | 'restore')
+    | ('export-stopped' | 'preview' | 'import' | 'put-skipped' | 'list-members' | 'remove' | 'add');
+  /** Its label. Absent for all members, or for a server that the operator chooses. */
+  readonly member?: string | undefined;
+  /** Flags to set. Words in capitals are to be replaced. */
+  readonly flags?: readonly string[];
+  /** Flags to remove, and flags whose URLs change to https. */
+  readonly without?: readonly string[];
+  readonly secured?: readonly string[];
 }
 
 export interface Invocation {

@@ -23,6 +23,6 @@ export type {
   ServerFacts,
   StoredMember,
 } from './facts.js';
-export type { Diagnosis, Finding } from './finding.js';
+export type { Action, Diagnosis, Finding, Step } from './finding.js';
 export { type Alarm, assessHealth, type Expiry, expiryStateOf, parseAlarm } from './health.js';
 export { isStandingAdvice } from './rules/checklist.js';

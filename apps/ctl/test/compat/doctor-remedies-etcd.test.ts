@@ -15,7 +15,7 @@ it.skipIf(findEtcd() === undefined)(
     }).rejects.toThrow('database space exceeded');
     const finding = await rig.finding('no-space');
     expect(finding.evidence.join()).toContain('unknown how much of that is history');
-    await rig.follow(finding, { conditions: /that file is much smaller/ });
+    await rig.follow(finding, { conditions: ['mostly-history'] });
     await overwrite();
     expect(await rig.ctl('m1', 'get', 'config')).toBe('config\nkept\n');
   },

@@ -18,18 +18,15 @@ it.skipIf(findEtcd() === undefined)('the remedy works if an etcd member ignores 
   expect([...findings.keys()].find((each) => each === 'member-down' || each === rule)).toBe('member-down');
   await rig.follow(findings.get('member-down')!, { subject: 'm2' });
   await rig.follow(findings.get(rule)!, {
-    actions: [
-      [
-        /When all members are healthy, stop (m\d), and start this release of Kontiki with its flags and its data/,
-        async (name) => {
-          for (const each of ['m1', 'm2', 'm3']) await rig.member(each).ready();
-          expect(readdirSync(rig.directory).join(), 'a copy before the conversion').toContain('snapshot-');
-          await rig.member(name).stop();
-          rig.configure(name, { kind: 'kontiki' });
-          await rig.start([name]);
-        },
-      ],
-    ],
+    actions: {
+      async convert(_, name) {
+        for (const each of ['m1', 'm2', 'm3']) await rig.member(each).ready();
+        expect(readdirSync(rig.directory).join(), 'a copy before the conversion').toContain('snapshot-');
+        await rig.member(name).stop();
+        rig.configure(name, { kind: 'kontiki' });
+        await rig.start([name]);
+      },
+    },
   });
 
   await expect(rig.ctl('m3', 'put', 'a/3', 'x')).rejects.toThrow('prefix quota exceeded');

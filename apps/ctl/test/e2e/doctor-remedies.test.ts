@@ -148,7 +148,7 @@ const CASES: readonly Case[] = [
   {
     title: 'a majority has lost its disks',
     rule: 'different-identities',
-    breakCluster: (rig) => wipeMajority(rig).then(() => ({ conditions: /keep the data of m1/ })),
+    breakCluster: (rig) => wipeMajority(rig).then(() => ({ conditions: ['keep-other'] })),
     shows: /m1 at .*: revision 2; keys 1/,
     keys: { a: '1' },
     voters: 3,
@@ -159,15 +159,11 @@ const CASES: readonly Case[] = [
     async breakCluster(rig) {
       await wipeMajority(rig);
       return {
-        conditions: /keep the data of m2, m3/,
-        actions: [
-          [/Keep the copy of m1/, () => {}],
-          [/Stop (m1) so that nothing restarts it/, (name) => rig.member(name).stop()],
-          [
-            /Wait until (m\d) serves clients again, .*/,
-            (name) => vi.waitFor(() => rig.ctl(name, 'put', 'b', '2'), PATIENCE),
-          ],
-        ],
+        conditions: ['keep-majority'],
+        actions: {
+          'keep-copy'() {},
+          'await-serving': (_, name) => vi.waitFor(() => rig.ctl(name, 'put', 'b', '2'), PATIENCE),
+        },
       };
     },
     keys: { b: '2' },
@@ -198,7 +194,7 @@ const CASES: readonly Case[] = [
     async breakCluster(rig) {
       await diverge(rig, '--promote-learners-after=0');
       await rig.member('m1').ready();
-      return { conditions: /keep the data of m2, m3/ };
+      return { conditions: ['keep-majority'] };
     },
     keys: { config: 'two', first: '1', second: '2' },
     voters: 3,
@@ -209,7 +205,7 @@ const CASES: readonly Case[] = [
     async breakCluster(rig) {
       await diverge(rig, '--corrupt-check-time=1s');
       await expect.poll(() => rig.ctl('m2', 'alarm', 'list'), PATIENCE).toContain('CORRUPT');
-      return { conditions: /keep the data of m1/ };
+      return { conditions: ['keep-other'] };
     },
     keys: { config: 'one', first: '1', second: '2' },
     voters: 3,
@@ -229,7 +225,7 @@ const CASES: readonly Case[] = [
       const [, lease] = (await rig.ctl('m2', 'lease', 'grant', '600')).split(' ');
       await rig.ctl('m2', 'put', 'lock', 'holder', `--lease=${lease}`);
       return {
-        conditions: /do not keep cluster 2|you keep cluster 1/,
+        conditions: ['drop-cluster-2', 'keep-cluster-1'],
         subject: 'm2',
         values: { KEPT_ENDPOINT: rig.member('m1').clientUrl },
         review(preview, file) {
@@ -278,7 +274,7 @@ const CASES: readonly Case[] = [
     rule: 'no-space',
     async breakCluster(rig) {
       await fill(rig, (i) => String(i % 25));
-      return { conditions: /cannot raise the quota/, impossible: /larger --quota-backend-bytes/ };
+      return { conditions: ['fixed-quota'], impossible: 'restart' };
     },
     keys: { config: 'new' },
     voters: 1,
@@ -326,12 +322,14 @@ const CASES: readonly Case[] = [
         ...['listen', 'advertise'].map((each) => `${each}-client-urls: ${member.clientUrl}`),
         ...['listen', 'initial-advertise'].map((each) => `${each}-peer-urls: ${member.peerUrl}`),
       );
-      const lines: string[] = [];
       return {
-        actions: [
-          [/Start the members with "(.*)", unless a client compacts/, (line) => lines.push(line)],
-          [/A member with a configuration file ignores flags .* \(m1: (.*)\)/, (path) => restartWith(path, ...lines)],
-        ],
+        actions: {
+          restart({ flags }, _, { text }) {
+            const lines = flags!.map((flag) => flag.slice(2).replace('=', ': '));
+            for (const part of [...lines, file]) expect(text).toContain(part);
+            return restartWith(file, ...lines);
+          },
+        },
       };
     },
     keys: { config: 'new' },
@@ -373,7 +371,7 @@ const CASES: readonly Case[] = [
     async breakCluster(rig) {
       await bootstrap(rig, ALL, { a: '1' });
       await Promise.all([wipe(rig, 'm2'), wipe(rig, 'm3')]);
-      return { conditions: /can never be started/, impossible: /^Start m\d, m\d, or repair/ };
+      return { conditions: ['never-starts'], impossible: 'start-missing' };
     },
     keys: { a: '1' },
     voters: 1,
@@ -391,7 +389,7 @@ const CASES: readonly Case[] = [
       await bootstrap(rig, ALL, { a: '1' });
       await wipe(rig, 'm1');
       await rig.member('m2').ready();
-      return { conditions: /^Only if its data is lost/, impossible: /^Start it again with its data/ };
+      return { conditions: ['data-lost'], impossible: 'start' };
     },
     keys: { a: '1' },
     voters: 3,
@@ -407,7 +405,7 @@ const CASES: readonly Case[] = [
       const guide = readFileSync(new URL('../../../../docs/guides/monitoring.md', import.meta.url), 'utf8');
       const [, runbook] = /## No leader.*?```sh\n(.*?)```/s.exec(guide)!;
       expect(await rig.shell(runbook!)).toContain(rig.member('m2').endpoint);
-      return { conditions: /./ };
+      return {};
     },
     avoids: 'member remove',
     keys: { a: '1' },
@@ -420,7 +418,7 @@ const CASES: readonly Case[] = [
       await bootstrap(rig, ['m1'], { a: '1' });
       const [id] = (await rig.ctl('m1', 'member', 'list')).split(',');
       await rig.ctl('m1', 'member', 'update', id!, `--peer-urls=${rig.member('m2').peerUrl}`);
-      return { conditions: /address has changed/ };
+      return { conditions: ['address-changed'] };
     },
     keys: { a: '1' },
     voters: 1,
@@ -429,7 +427,7 @@ const CASES: readonly Case[] = [
   {
     title: 'a learner was added by mistake',
     rule: 'member-unstarted',
-    breakCluster: (rig) => addLearner(rig).then(() => ({ conditions: /by mistake/, impossible: /^Start it on a new/ })),
+    breakCluster: (rig) => addLearner(rig).then(() => ({ conditions: ['mistake'], impossible: 'start' })),
     avoids: 'member promote',
     keys: { a: '1' },
     voters: 1,
@@ -439,7 +437,7 @@ const CASES: readonly Case[] = [
     rule: 'learner',
     async breakCluster(rig) {
       rig.join('m2', await addLearner(rig));
-      return { conditions: /standby/ };
+      return { conditions: ['no-standby'] };
     },
     avoids: 'member remove',
     keys: { a: '1' },
@@ -477,7 +475,7 @@ it('the remedy works if a member has moved to another address', { timeout: TIMEO
   await rig.member('m1').stop();
   await rig.member('m2').ready();
   const NEW_PEER_URL = `http://127.0.0.1:${(await freePorts(1))[0]}`;
-  const choices = { conditions: /has moved/, impossible: /^start it again/i, values: { NEW_PEER_URL } };
+  const choices: Choices = { conditions: ['address-changed'], impossible: 'start', values: { NEW_PEER_URL } };
   await rig.follow(await rig.finding('member-down'), choices);
   await rig.start(['m1'], `--listen-peer-urls=${NEW_PEER_URL}`, `--initial-advertise-peer-urls=${NEW_PEER_URL}`);
   expect(await rig.ctl('m1', 'member', 'list')).toContain(NEW_PEER_URL);

@@ -2,7 +2,6 @@
 import { cpSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { freePorts, Links, PeerProxy } from '@kontiki-tools/harness';
 import { expect, it, onTestFinished } from 'vitest';
-import type { Action } from '../remedy-reader.js';
 import { RemedyRig } from '../remedy-rig.js';
 
 const MAJORITY = ['m1', 'm2'];
@@ -61,24 +60,15 @@ it.for([
 
     const finding = await rig.finding('ahead-of-leader');
     let [mustRepair, copy] = [false, ''];
-    const repairLater: Action = [
-      /Repair the connections of m3 only after a step below has moved the data directory aside/,
-      () => {
-        mustRepair = true;
-      },
-    ];
     // Without a leader m3 cannot export its keys, so the remedy leaves them in a copy.
-    const keepCopy: Action = [
-      /Keep the copy of m3/,
-      () => {
-        copy = readdirSync(rig.directory).find((name) => name.endsWith('.copy'))!;
-      },
-    ];
+    const keepCopy = (): void => {
+      copy = readdirSync(rig.directory).find((name) => name.endsWith('.copy'))!;
+    };
     await rig.follow(finding, {
-      conditions: new RegExp(`keep the data of ${kept}`),
-      actions: kept === 'm1' ? [repairLater, keepCopy] : [repairLater],
-      beforeStep(text) {
-        if (mustRepair && /start all members|add m3 again/i.test(text)) links.heal();
+      conditions: [kept === 'm1' ? 'keep-majority' : 'keep-other'],
+      actions: { 'repair-links-later': () => (mustRepair = true), ...(kept === 'm1' && { 'keep-copy': keepCopy }) },
+      beforeStep({ action }) {
+        if (mustRepair && (action?.kind === 'start-all' || action?.kind === 'add')) links.heal();
       },
     });
     if (kept === 'm1') {
@@ -126,22 +116,16 @@ it('the remedy recovers the missing keys, and overwrites none, if the wrong memb
   const finding = await rig.finding('members-dropped', `--endpoints=${rig.member('m2').clientUrl}`);
   const previews: unknown[] = [];
   await rig.follow(finding, {
-    conditions: /data still exists/,
+    conditions: ['data-exists'],
     subject: 'm2',
     review: (preview) => previews.push(preview.match(/^[+!~] .*/gm)),
-    actions: [
-      [
-        /To copy the missing keys, keep it stopped, and export it to rescued.json as the guide describes/,
-        () => exportByGuide(rig, finding.guide!, rig.member('m2').dataDirectory, '--force-new-cluster'),
-      ],
-      [
-        /Use `put` for those whose value in the file is right/,
-        async () => {
-          const [, value] = /"owner".*?"value": ?"(\w+)"/.exec(readFileSync(`${rig.directory}/rescued.json`, 'utf8'))!;
-          expect(await rig.ctl('m1', 'put', 'owner', value!, '--prev-kv')).toBe('OK\nowner\nold\n');
-        },
-      ],
-    ],
+    actions: {
+      'export-stopped': () => exportByGuide(rig, finding.guide!, rig.member('m2').dataDirectory, '--force-new-cluster'),
+      async 'put-skipped'() {
+        const [, value] = /"owner".*?"value": ?"(\w+)"/.exec(readFileSync(`${rig.directory}/rescued.json`, 'utf8'))!;
+        expect(await rig.ctl('m1', 'put', 'owner', value!, '--prev-kv')).toBe('OK\nowner\nold\n');
+      },
+    },
   });
   expect(previews).toEqual([['! config', '! owner', '+ missed']]);
   await expectKeys(rig, MAJORITY, { config: 'forced', missed: '1', owner: 'right' });

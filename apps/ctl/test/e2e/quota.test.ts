@@ -30,7 +30,7 @@ it("a quota survives a backup and restore, and each of doctor's remedies lets a 
   );
   await rig.start(['m1']);
 
-  for (const [i, conditions] of [/no longer needed/, /all keys are needed/].entries()) {
+  for (const [i, conditions] of [['keys-unused'], ['keys-needed']].entries()) {
     await expect(ctl(`put a/${i} x`)).rejects.toThrow(EXCEEDED);
     await rig.follow(await rig.finding('prefix-quota-nearly-full'), { conditions, values: { UNUSED_PREFIX: 'a/old' } });
     await ctl(`put a/${i} x`);

@@ -1,10 +1,11 @@
 /** Members start with many bad settings, and get those that doctor prints. */
 import { writeFileSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';
-import type { Diagnosis, Finding } from '@kontiki/diagnosis';
+import type { Action, Diagnosis, Finding } from '@kontiki/diagnosis';
 import { Authority, freePorts } from '@kontiki-tools/harness';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { runInProcess } from '../in-process.js';
+import { changedFlags } from '../remedy-operator.js';
 import { PATIENCE, RemedyRig } from '../remedy-rig.js';
 
 const ALL = ['m1', 'm2', 'm3'];
@@ -13,7 +14,6 @@ const EXPOSED = '[::ffff:127.0.0.1]';
 const HAS_IPV6 = Object.values(networkInterfaces()).some((all) => all?.some(({ family }) => family === 'IPv6'));
 
 const textOf = ({ remedy }: Finding): string => remedy.map(({ text }) => text).join('\n');
-const flagsIn = (text: string): readonly string[] => text.match(/--[\w-]+=\w+/g) ?? [];
 
 /** Writes the files that the remedies name into the working directories of the members. @returns the CA's path */
 async function issueCertificates(rig: RemedyRig): Promise<string> {
@@ -24,16 +24,6 @@ async function issueCertificates(rig: RemedyRig): Promise<string> {
       writeFileSync(`${rig.member(name).directory}/${file}`, content, { mode: 0o600 });
   }
   return `${rig.member('m1').directory}/CA_FILE`;
-}
-
-/** Adds the flags that a step prints, and changes the scheme of those that it names. */
-function applyStep(text: string, flags: readonly string[]): readonly string[] {
-  const secured: readonly string[] = /https:\/\/ in (.*)/.exec(text)?.[1]?.match(/--[\w-]+/g) ?? [];
-  const kept = flags.filter((flag) => !text.includes(`without ${flag}`));
-  return [
-    ...kept.map((flag) => (secured.includes(flag.split('=')[0]!) ? flag.replace('http:', 'https:') : flag)),
-    ...flagsIn(text),
-  ];
 }
 
 it('the advice on durability, quotas, compaction and addresses ends its findings, and keeps the history', async () => {
@@ -54,7 +44,7 @@ it('the advice on durability, quotas, compaction and addresses ends its findings
   const flags = [quota, '--emergency-compaction-retention=10000'];
   for (const name of ALL) {
     await rig.member(name).stop();
-    await rig.start([name], ...flags, ...flagsIn(textOf(findings.get('uncompacted')!)));
+    await rig.start([name], ...changedFlags(flags, findings.get('uncompacted')!.remedy[0]!.action!));
   }
 
   const left = await rig.findings([]);
@@ -95,25 +85,20 @@ it.skipIf(!HAS_IPV6).for(['http', 'https'])('the remedy closes open %s peer port
     rig.member('m3').launch(moved);
     const found = await rig.findings(['peer-url-mismatch', 'open-peer-port']);
     expect(textOf(found.get('open-peer-port')!)).toMatch(/^Correct the stored peer URLs first.*again$/);
-    await rig.follow(found.get('peer-url-mismatch')!, { conditions: /If its address has changed/ });
+    await rig.follow(found.get('peer-url-mismatch')!, { conditions: ['address-changed'] });
     await expect.poll(async () => (await rig.findings([])).has('peer-url-mismatch'), PATIENCE).toBe(false);
   }
 
+  const change = async (action: Action): Promise<void> => {
+    const names = action.member === undefined ? ALL : [action.member];
+    for (const name of names) flagsOf.set(name, changedFlags(flagsOf.get(name)!, action));
+    for (const group of action.kind === 'restart' ? names.map((name) => [name]) : [names]) await restart(group);
+  };
   await rig.follow(await rig.finding('open-peer-port'), {
-    actions: [
-      [
-        /Give each member a certificate for its peer address, from one CA, for server and client authentication/,
-        () => issueCertificates(rig),
-      ],
-      [
-        /Restart (m\d|all members together|one member at a time) with ((?:--\S+ )+and (?:without --\S+|with unchanged URLs)|https:\/\/ in --\S+ and --\S+)/,
-        async (who, change) => {
-          const names = ALL.includes(who) ? [who] : ALL;
-          for (const name of names) flagsOf.set(name, applyStep(change, flagsOf.get(name)!));
-          for (const group of who.includes('together') ? [names] : names.map((name) => [name])) await restart(group);
-        },
-      ],
-    ],
+    actions: {
+      'issue-certificates': () => issueCertificates(rig),
+      [scheme === 'http' ? 'restart' : 'restart-together']: change,
+    },
   });
   await expect.poll(async () => [...(await rig.findings([])).keys()].join(), PATIENCE).not.toContain('peer');
   for (const name of ALL) expect((await rig.ctl(name, 'get', 'key', '--prefix')).match(/kept/g)).toHaveLength(writes);
@@ -142,7 +127,7 @@ it.skipIf(!HAS_IPV6)('the remedies close an open client port', async () => {
   ])
     await rig.ctl('m1', ...line.split(' '));
   await member.stop();
-  member.launch(applyStep(textOf(findings.get('plaintext-clients')!), flags));
+  member.launch(changedFlags(flags, findings.get('plaintext-clients')!.remedy.at(-1)!.action!));
 
   const secure = [`--endpoints=https://${member.endpoint}`, `--cacert=${caFile}`, '--command-timeout=30s'];
   const read = (...login: string[]) => runInProcess([...secure, ...login, 'get', 'config']);

@@ -1,5 +1,5 @@
 import { type Cluster, differ, isSameProcess, type Member, type RunningMember } from '../clusters.js';
-import { ctlStep } from '../command.js';
+import { ctlStep, when } from '../command.js';
 import type { Finding, Step } from '../finding.js';
 import { DIFFERENT_DATA_GUIDE } from './data-steps.js';
 import { bestServer, failuresOf, holdingsOf, LOOPBACK_URL, labels } from './text.js';
@@ -90,12 +90,15 @@ export function wrongPeerUrl(cluster: Cluster, member: Member): Finding | undefi
   const otherScheme = peerUrls.map((url) => url.replace(/^https?/, kind === 'expects-tls' ? 'https' : 'http')).join();
   const target = configured ?? (hasWrongScheme ? otherScheme : 'NEW_PEER_URL');
   const update: Step = cluster.hasLeader
-    ? ctlStep('If its address has changed, store the new one', bestServer(cluster, member) ?? server, [
-        'member',
-        'update',
-        id,
-        `--peer-urls=${target}`,
-      ])
+    ? when(
+        'address-changed',
+        ctlStep('If its address has changed, store the new one', bestServer(cluster, member) ?? server, [
+          'member',
+          'update',
+          id,
+          `--peer-urls=${target}`,
+        ]),
+      )
     : {
         text: hasWrongScheme
           ? 'Restart the members with their previous peer URLs and TLS flags. Then change one member at a time: run `member update` with its new URL, and restart it with the new flags'
@@ -114,7 +117,7 @@ export function wrongPeerUrl(cluster: Cluster, member: Member): Finding | undefi
       ...(cutOff.length === 0 ? [] : [`Its connections with ${labels(cutOff)} fail in at least one direction.`]),
       'Members use the stored URL. Changing flags does not change it.',
     ],
-    remedy: [update, { text: 'Otherwise correct its --listen-peer-urls, the firewall or the DNS record' }],
+    remedy: [update, when('otherwise', 'Otherwise correct its --listen-peer-urls, the firewall or the DNS record')],
     guide: 'docs/guides/change-addresses.md',
   };
 }

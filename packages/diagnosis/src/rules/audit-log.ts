@@ -1,4 +1,5 @@
 import type { Cluster } from '../clusters.js';
+import { doing } from '../command.js';
 import type { AuditLogUsage } from '../facts.js';
 import type { Finding } from '../finding.js';
 import { sizeText } from './text.js';
@@ -23,6 +24,7 @@ export function* checkAuditLogs({ running }: Cluster): Iterable<Finding> {
   // Half of the space stays free for other files.
   const fitting = logs.map(({ bytes, freeBytes }) => (bytes + freeBytes - 2 * RESERVE_BYTES) / 2 / MEBIBYTE);
   const limit = Math.max(1, Math.floor(Math.min(MAX_ADVISED_MEBIBYTES, ...fitting)));
+  const flag = `--audit-log-max-bytes=${limit}MiB`;
   const cause = first.maxBytes === undefined ? 'no size limit' : 'a size limit that exceeds the free space';
   yield {
     rule: 'audit-log-growth',
@@ -33,9 +35,11 @@ export function* checkAuditLogs({ running }: Cluster): Iterable<Finding> {
       return `${log.label}: ${sizes}.${isPruned(log) ? ' Old files were removed, which this estimate ignores.' : ''}`;
     }),
     remedy: [
-      {
-        text: `Restart one member at a time with --audit-log-max-bytes=${limit}MiB. This deletes the oldest audit lines beyond that size`,
-      },
+      doing(
+        'restart',
+        `Restart one member at a time with ${flag}. This deletes the oldest audit lines beyond that size`,
+        { flags: [flag] },
+      ),
     ],
     guide: 'docs/reference/auth.md#limit-its-size',
   };

@@ -1,5 +1,5 @@
 import type { Cluster, Member } from '../clusters.js';
-import { ctlStep, shellWords } from '../command.js';
+import { ctlStep, doing, shellWords, when } from '../command.js';
 import type { Finding, Step } from '../finding.js';
 import { DIFFERENT_DATA_GUIDE, onlyIf, replaceSteps, snapshotStep } from './data-steps.js';
 import { bestServer, failuresOf, holdingsOf, labels } from './text.js';
@@ -44,7 +44,10 @@ function checkQuorum(cluster: Cluster): readonly Finding[] {
       ? `, because ${labels(missing)} was added as a voter and has never started`
       : '';
   const remedy = [
-    { text: `Start ${labels(missing) || 'the other members'}, or repair the network. This loses no data` },
+    doing(
+      'start-missing',
+      `Start ${labels(missing) || 'the other members'}, or repair the network. This loses no data`,
+    ),
     ...lastResort(cluster, missing),
   ];
   return [{ rule: 'quorum-lost', ...common, summary: `The quorum is lost and writes fail${cause}`, remedy }];
@@ -64,16 +67,21 @@ function lastResort(cluster: Cluster, missing: readonly Member[]): readonly Step
     ? '. That flag is set already: delete member/snap/forced.json in its data directory first, if it exists'
     : '';
   return [
-    {
-      text: `Only if ${labels(missing)} can never be started, and you have made sure that they run nowhere else: stop all members, copy their data directories, and start ${survivor.label} once with --force-new-cluster. With a cluster folder, run \`kontikictl cluster recover\` instead. Writes that only the lost members had are gone then${again}`,
-    },
+    when(
+      'never-starts',
+      doing(
+        'force',
+        `Only if ${labels(missing)} can never be started, and you have made sure that they run nowhere else: stop all members, copy their data directories, and start ${survivor.label} once with --force-new-cluster. With a cluster folder, run \`kontikictl cluster recover\` instead. Writes that only the lost members had are gone then${again}`,
+        { member: survivor.label },
+      ),
+    ),
   ];
 }
 
 function memberDown(cluster: Cluster, member: Member): Finding {
   const { label, id, endpoints, peers } = member;
   const kinds = [...endpoints, ...peers].map(({ failure }) => failure?.kind);
-  const [state, text] =
+  const [state, text, isStopped] =
     peers.some(({ members }) => members !== undefined) || kinds.includes('tls')
       ? [
           'runs, but has not joined the cluster',
@@ -93,21 +101,29 @@ function memberDown(cluster: Cluster, member: Member): Finding {
             ? [
                 'is down: nothing listens at its stored addresses',
                 'Start it again with its data. If it exits, the end of its log says why, and `kontikictl verify DATA_DIR` checks its files',
+                true,
               ]
             : ['is down, or cut off by the network', 'Start it again with its data, or repair the network'];
   const server = bestServer(cluster);
   const works = cluster.hasLeader && !cluster.health.isQuorumLost;
   const changes: readonly Step[] = [
-    ctlStep('If it has moved to another address, store that address', server, [
-      'member',
-      'update',
-      id,
-      '--peer-urls=NEW_PEER_URL',
+    when(
+      'address-changed',
+      ctlStep('If it has moved to another address, store that address', server, [
+        'member',
+        'update',
+        id,
+        '--peer-urls=NEW_PEER_URL',
+      ]),
+    ),
+    when(
+      'cannot-start',
+      `If it cannot start, read its log. Its data is lost if its disk is gone, wiped or damaged. If its data only differs from that of the others, follow ${DIFFERENT_DATA_GUIDE}`,
+    ),
+    ...onlyIf('data-lost', 'its data is lost', [
+      snapshotStep(cluster, server),
+      ...replaceSteps(cluster, member, server),
     ]),
-    {
-      text: `If it cannot start, read its log. Its data is lost if its disk is gone, wiped or damaged. If its data only differs from that of the others, follow ${DIFFERENT_DATA_GUIDE}`,
-    },
-    ...onlyIf('its data is lost', [snapshotStep(cluster, server), ...replaceSteps(cluster, member, server)]),
   ];
   return {
     rule: 'member-down',
@@ -120,7 +136,7 @@ function memberDown(cluster: Cluster, member: Member): Finding {
       ...(works ? [`The cluster works. Further voters that can fail: ${cluster.health.spare}.`] : []),
       ...(works ? cluster.running.map(holdingsOf) : []),
     ],
-    remedy: [{ text }, ...(works ? changes : [])],
+    remedy: [isStopped ? doing('start', text, { member: label }) : { text }, ...(works ? changes : [])],
     ...(works && { guide: 'docs/guides/lose-a-member.md' }),
   };
 }
@@ -130,16 +146,16 @@ function memberUnstarted(cluster: Cluster, { id, name, label, peerUrls, peers, i
     each.peerUrls.map((url) => `${each.name || (each.id === id ? 'NAME' : each.id)}=${url}`),
   );
   // Only a founder has a name before its first start.
-  const flags = ['--name=NAME', '--initial-cluster-state=existing', `--initial-advertise-peer-urls=${peerUrls.join()}`];
+  const own = ['--name=NAME', '--initial-cluster-state=existing', `--initial-advertise-peer-urls=${peerUrls.join()}`];
+  const flags = [...(name === '' ? own : []), `--initial-cluster=${list.join()}`];
   const start =
     name === ''
-      ? `Start it on a new data directory, with ${shellWords(...flags)}`
+      ? 'Start it on a new data directory, with'
       : 'Start it, on its data directory if it has one, with the --initial-cluster-token of the others and';
-  const removal = ctlStep('If it was added by mistake or with a wrong URL, remove it', bestServer(cluster), [
-    'member',
-    'remove',
-    id,
-  ]);
+  const removal = when(
+    'mistake',
+    ctlStep('If it was added by mistake or with a wrong URL, remove it', bestServer(cluster), ['member', 'remove', id]),
+  );
   return {
     rule: 'member-unstarted',
     severity: 'warning',
@@ -149,7 +165,7 @@ function memberUnstarted(cluster: Cluster, { id, name, label, peerUrls, peers, i
       ...failuresOf(peers, 'Peer URL'),
     ],
     remedy: [
-      { text: `${start} ${shellWords(`--initial-cluster=${list.join()}`)}` },
+      doing('start', `${start} ${shellWords(...flags)}`, { member: label, flags }),
       ...(cluster.hasLeader && !cluster.health.isQuorumLost ? [removal] : []),
     ],
   };
@@ -225,7 +241,12 @@ function* checkShape(cluster: Cluster): Iterable<Finding> {
         'A learner does not vote, and rejects most requests of clients.',
         'By default, the leader promotes a learner that kontikictl has added once it has kept up for a minute.',
       ],
-      remedy: [ctlStep('Unless it is meant as a standby, promote it', bestServer(cluster), ['member', 'promote', id])],
+      remedy: [
+        when(
+          'no-standby',
+          ctlStep('Unless it is meant as a standby, promote it', bestServer(cluster), ['member', 'promote', id]),
+        ),
+      ],
     };
   }
   // The promotion of a learner makes the number odd.

@@ -2,7 +2,7 @@
  * Steps that copy, merge and replace data. A remedy takes them in that order: nothing is discarded before it is copied.
  */
 import type { Cluster, Member } from '../clusters.js';
-import { commandStep, ctlStep, type Target } from '../command.js';
+import { commandStep, ctlStep, doing, type Target } from '../command.js';
 import type { Step } from '../finding.js';
 
 export const DIFFERENT_DATA_GUIDE = 'docs/troubleshooting.md#members-hold-different-data';
@@ -16,10 +16,11 @@ export function datedName({ nowMs }: Cluster, name: string): string {
 }
 
 /** Starts each step with a condition, so that none can be mistaken for an unconditional one. */
-export function onlyIf(condition: string, steps: readonly Step[]): readonly Step[] {
+export function onlyIf(condition: string, words: string, steps: readonly Step[]): readonly Step[] {
   return steps.map((step) => ({
     ...step,
-    text: `Only if ${condition}: ${step.text[0]!.toLowerCase()}${step.text.slice(1)}`,
+    condition,
+    text: `Only if ${words}: ${step.text[0]!.toLowerCase()}${step.text.slice(1)}`,
   }));
 }
 
@@ -56,9 +57,13 @@ export function copyOf(cluster: Cluster, member: Member, name: string = member.i
   }
   const database = `${base}.copy/member/snap/${server?.kontikiVersion === '' ? 'db' : 'kontiki-db'}`;
   const steps = [
-    commandStep(`Stop ${label}, copy its data directory, and start it again`, {
-      argv: ['cp', '-a', 'DATA_DIR/.', `${base}.copy`],
-    }),
+    doing(
+      'copy-directory',
+      commandStep(`Stop ${label}, copy its data directory, and start it again`, {
+        argv: ['cp', '-a', 'DATA_DIR/.', `${base}.copy`],
+      }),
+      { member: label },
+    ),
     ctlStep('Check that copy. If it is damaged, do not choose it', undefined, ['snapshot', 'status', database]),
   ];
   return { member, steps, database, exported: undefined };
@@ -68,7 +73,11 @@ export function copyOf(cluster: Cluster, member: Member, name: string = member.i
 export function mergeSteps({ member, exported }: Copy, kept: Target): readonly Step[] {
   if (isBlank(member)) return [];
   if (exported === undefined) {
-    return [{ text: `Keep the copy of ${member.label}. The guide shows how to list and recover its keys` }];
+    return [
+      doing('keep-copy', `Keep the copy of ${member.label}. The guide shows how to list and recover its keys`, {
+        member: member.label,
+      }),
+    ];
   }
   return importSteps(exported, member.label, kept);
 }
@@ -77,14 +86,20 @@ export function mergeSteps({ member, exported }: Copy, kept: Target): readonly S
 export function importSteps(file: string, source: string, kept: Target): readonly Step[] {
   const args = ['kv', 'import', file, '--skip-existing', '--skip-leased'];
   return [
-    ctlStep(`Preview the keys that only ${source} has (+), and the values that differ (!)`, kept, [
-      ...args,
-      '--dry-run',
-    ]),
-    ctlStep(
-      'Keys marked + may have been deleted on purpose. Remove those from the file. Run this only if you want all that remain',
-      kept,
-      args,
+    doing(
+      'preview',
+      ctlStep(`Preview the keys that only ${source} has (+), and the values that differ (!)`, kept, [
+        ...args,
+        '--dry-run',
+      ]),
+    ),
+    doing(
+      'import',
+      ctlStep(
+        'Keys marked + may have been deleted on purpose. Remove those from the file. Run this only if you want all that remain',
+        kept,
+        args,
+      ),
     ),
   ];
 }
@@ -104,12 +119,26 @@ export function replaceSteps(
 ): readonly Step[] {
   const add = ['member', 'add', name || 'NAME', '--learner', `--peer-urls=${peerUrls.join() || 'PEER_URL'}`];
   return [
-    moveAsideStep(
-      cluster,
-      `Stop ${label} so that nothing restarts it, and move its data directory aside if it has one`,
+    doing(
+      'move-aside',
+      moveAsideStep(
+        cluster,
+        `Stop ${label} so that nothing restarts it, and move its data directory aside if it has one`,
+      ),
+      { member: label },
     ),
-    ...(id === undefined ? [] : [ctlStep('Remove it, if the member list has it', kept, ['member', 'remove', id])]),
-    ctlStep(`Add ${label} again, and start it with the settings that this prints. ${WITH_FOLDER}`, kept, add),
+    ...(id === undefined
+      ? []
+      : [
+          doing('remove', ctlStep('Remove it, if the member list has it', kept, ['member', 'remove', id]), {
+            member: label,
+          }),
+        ]),
+    doing(
+      'add',
+      ctlStep(`Add ${label} again, and start it with the settings that this prints. ${WITH_FOLDER}`, kept, add),
+      { member: label },
+    ),
     ctlStep('Promote it when it has caught up', kept, ['member', 'promote', 'NEW_MEMBER_ID']),
   ];
 }
@@ -122,23 +151,34 @@ export function restoreSteps(cluster: Cluster, database: string): readonly Step[
   // Clients may have seen the revisions of any member, and those may have been bumped before.
   const highestRevision = Math.max(0, ...cluster.running.map(({ server }) => server.revision ?? 0));
   const restore = (whose: string, name: string, peerUrls: string): Step =>
-    ctlStep(`Bring the copy to the machine of ${whose}, and restore it as the user that runs the member`, undefined, [
-      ...['snapshot', 'restore', database, '--data-dir=DATA_DIR', `--name=${name}`],
-      `--initial-advertise-peer-urls=${peerUrls}`,
-      `--initial-cluster=${isKnown ? list : 'INITIAL_CLUSTER'}`,
-      `--initial-cluster-token=${datedName(cluster, 'restored')}`,
-      // A database from a data directory has no hash at its end.
-      ...(database.endsWith('.db') ? [] : ['--skip-hash-check']),
-      ...[`--bump-revision=${highestRevision + REVISION_MARGIN}`, '--mark-compacted'],
-    ]);
+    doing(
+      'restore',
+      ctlStep(`Bring the copy to the machine of ${whose}, and restore it as the user that runs the member`, undefined, [
+        ...['snapshot', 'restore', database, '--data-dir=DATA_DIR', `--name=${name}`],
+        `--initial-advertise-peer-urls=${peerUrls}`,
+        `--initial-cluster=${isKnown ? list : 'INITIAL_CLUSTER'}`,
+        `--initial-cluster-token=${datedName(cluster, 'restored')}`,
+        // A database from a data directory has no hash at its end.
+        ...(database.endsWith('.db') ? [] : ['--skip-hash-check']),
+        ...[`--bump-revision=${highestRevision + REVISION_MARGIN}`, '--mark-compacted'],
+      ]),
+      { member: whose },
+    );
   return [
-    moveAsideStep(cluster, 'Stop all members so that nothing restarts them, and move the data directory of each aside'),
+    doing(
+      'move-all-aside',
+      moveAsideStep(
+        cluster,
+        'Stop all members so that nothing restarts them, and move the data directory of each aside',
+      ),
+    ),
     ...(isKnown
       ? voters.map(({ name, peerUrls }) => restore(name, name, peerUrls.join()))
       : [restore('each member', 'NAME', 'PEER_URL')]),
-    {
-      text: `Start all members${voters.length < cluster.members.length ? ' that vote, and add the learners again' : ''}`,
-    },
+    doing(
+      'start-all',
+      `Start all members${voters.length < cluster.members.length ? ' that vote, and add the learners again' : ''}`,
+    ),
     ctlStep('Clear any alarm that was restored with the copy', voters.find(({ server }) => server)?.server, [
       'alarm',
       'disarm',

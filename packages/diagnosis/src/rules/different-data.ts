@@ -3,7 +3,7 @@
  * were started empty outvote the one that was restored.
  */
 import { type Cluster, differ, type Member, type RunningMember } from '../clusters.js';
-import { ctlStep } from '../command.js';
+import { ctlStep, doing } from '../command.js';
 import type { Finding, Step } from '../finding.js';
 import { copyOf, DIFFERENT_DATA_GUIDE, isBlank, mergeSteps, onlyIf, replaceSteps, restoreSteps } from './data-steps.js';
 import { alarmTexts, holdingsOf, labels, troubleText } from './text.js';
@@ -44,8 +44,10 @@ export function replaceRejected(
     waiting === undefined
       ? []
       : [
-          ...others.map(({ label }) => ({ text: `Stop ${label} so that nothing restarts it` })),
-          { text: `Wait until ${waiting.label} serves clients again, which takes a few seconds` },
+          ...others.map(({ label }) => doing('stop', `Stop ${label} so that nothing restarts it`, { member: label })),
+          doing('await-serving', `Wait until ${waiting.label} serves clients again, which takes a few seconds`, {
+            member: waiting.label,
+          }),
         ];
   return (member) => [...(member === others[0] ? stopping : []), ...replaceSteps(cluster, member, majority[0]?.server)];
 }
@@ -75,7 +77,7 @@ export function aheadOfLeader(cluster: Cluster): Finding | undefined {
       ...members.map(holdingsOf),
     ],
     remedy: [
-      ...(cutOff.length > 0 ? [{ text }] : []),
+      ...(cutOff.length > 0 ? [doing('repair-links-later', text)] : []),
       ...chooseData(cluster, majority, others, (member) => replaceSteps(cluster, member, leader!.server)),
     ],
     guide: DIFFERENT_DATA_GUIDE,
@@ -181,24 +183,33 @@ export function chooseData(
   const stop = 'Stop the clients, and run this command again if any has written meanwhile';
   if (!alwaysAsks && only?.member.server?.keys && only.member.trouble.length === 0 && majority.every(isBlank)) {
     return [
-      { text: `Keep the data of ${only.member.label}: no other member has any. ${stop}` },
+      doing('stop-clients', `Keep the data of ${only.member.label}: no other member has any. ${stop}`),
       ...copying,
       ...restore,
     ];
   }
   const paths = candidates.map(({ member, database }) => `${database} for ${member.label}`).join(', ');
-  const choice = {
-    text: `Choose the data to keep, by what each member holds. Neither a majority nor a higher revision proves that it is right${only ? '' : `. CHOSEN_COPY is ${paths || 'your snapshot'}`}`,
-  };
+  const choice = doing(
+    'decide',
+    `Choose the data to keep, by what each member holds. Neither a majority nor a higher revision proves that it is right${only ? '' : `. CHOSEN_COPY is ${paths || 'your snapshot'}`}`,
+  );
   if (first === undefined) {
     const rescue = { text: 'Keep the other copies. The guide shows how to list and recover their keys' };
-    return [{ text: stop }, ...copying, choice, ...restore, rescue];
+    return [doing('stop-clients', stop), ...copying, choice, ...restore, rescue];
   }
   return [
-    { text: `Stop the clients, unless you already know that you keep the data of ${labels(majority)}` },
+    doing('stop-clients', `Stop the clients, unless you already know that you keep the data of ${labels(majority)}`),
     ...copying,
     choice,
-    ...onlyIf(`you keep the data of ${labels(majority)}${first.server.keys === 0 ? ' (no keys)' : ''}`, keepMajority),
-    ...onlyIf(`you keep the data of ${candidates.map(({ member }) => member.label).join(' or ')}`, restore),
+    ...onlyIf(
+      'keep-majority',
+      `you keep the data of ${labels(majority)}${first.server.keys === 0 ? ' (no keys)' : ''}`,
+      keepMajority,
+    ),
+    ...onlyIf(
+      'keep-other',
+      `you keep the data of ${candidates.map(({ member }) => member.label).join(' or ')}`,
+      restore,
+    ),
   ];
 }

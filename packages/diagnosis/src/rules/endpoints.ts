@@ -1,4 +1,5 @@
 import type { Cluster, Member } from '../clusters.js';
+import { doing } from '../command.js';
 import type { EndpointFacts, Facts, Failure } from '../facts.js';
 import type { Finding } from '../finding.js';
 import { importSteps, onlyIf, replaceSteps, snapshotStep } from './data-steps.js';
@@ -116,14 +117,19 @@ function membersDropped(cluster: Cluster, member: Member, dropped: readonly Endp
     ],
     remedy: [
       snapshotStep(cluster, server, `Stop the clients, delete no data directory, and save a snapshot of ${label}`),
-      ...onlyIf("another member's data still exists", [
-        { text: 'To copy the missing keys, keep it stopped, and export it to rescued.json as the guide describes' },
+      ...onlyIf('data-exists', "another member's data still exists", [
+        doing(
+          'export-stopped',
+          'To copy the missing keys, keep it stopped, and export it to rescued.json as the guide describes',
+        ),
         ...importSteps('rescued.json', 'that member', server),
-        { text: 'Keys marked ! were not imported. Use `put` for those whose value in the file is right' },
+        doing('put-skipped', 'Keys marked ! were not imported. Use `put` for those whose value in the file is right'),
       ]),
-      {
-        text: `Remove the setting from ${label}, and restart it. Then take the next steps for one removed server at a time`,
-      },
+      doing(
+        'restart',
+        `Remove the setting from ${label}, and restart it. Then take the next steps for one removed server at a time`,
+        { member: label, without: ['--force-new-cluster'] },
+      ),
       ...replaceSteps(cluster, { name: '', label: 'that server', peerUrls: [] }, server),
     ],
     guide: 'docs/guides/lose-the-quorum.md#if-you-forced-the-wrong-member',

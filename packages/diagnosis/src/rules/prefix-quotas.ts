@@ -1,5 +1,5 @@
 import type { Cluster } from '../clusters.js';
-import { ctlStep } from '../command.js';
+import { ctlStep, doing, when } from '../command.js';
 import type { PrefixQuota, ServerFacts } from '../facts.js';
 import type { Finding } from '../finding.js';
 import { snapshotStep } from './data-steps.js';
@@ -22,9 +22,13 @@ export function* checkPrefixQuotas(cluster: Cluster): Iterable<Finding> {
       evidence: [`Prefixes with a quota: ${quotas.length}.`, 'etcd does not enforce them.'],
       remedy: [
         snapshotStep(cluster, server),
-        ...notEnforcedBy.map((name) => ({
-          text: `When all members are healthy, stop ${name}, and start this release of Kontiki with its flags and its data`,
-        })),
+        ...notEnforcedBy.map((name) =>
+          doing(
+            'convert',
+            `When all members are healthy, stop ${name}, and start this release of Kontiki with its flags and its data`,
+            { member: name },
+          ),
+        ),
       ],
       guide: `${GUIDE}#etcd-members`,
     };
@@ -48,8 +52,14 @@ function* checkUsage({ prefix, bytes, keys, maxBytes, maxKeys }: PrefixQuota, se
     evidence: reached.map(({ text }) => text),
     remedy: [
       ctlStep('See what fills the prefix', server, ['du', ...argument]),
-      ctlStep('Only if keys are no longer needed: delete them', server, ['del', '--prefix', 'UNUSED_PREFIX']),
-      ctlStep('Only if all keys are needed: raise the quota', server, ['quota', 'set', ...doubled, ...argument]),
+      when(
+        'keys-unused',
+        ctlStep('Only if keys are no longer needed: delete them', server, ['del', '--prefix', 'UNUSED_PREFIX']),
+      ),
+      when(
+        'keys-needed',
+        ctlStep('Only if all keys are needed: raise the quota', server, ['quota', 'set', ...doubled, ...argument]),
+      ),
     ],
     guide: `${GUIDE}#a-prefix-is-full`,
   };

@@ -1,5 +1,5 @@
 import { type Cluster, differ, type RunningMember } from '../clusters.js';
-import { ctlStep } from '../command.js';
+import { ctlStep, doing, when } from '../command.js';
 import type { Finding, Step } from '../finding.js';
 import { copyOf, DIFFERENT_DATA_GUIDE, isBlank, mergeSteps, onlyIf, replaceSteps } from './data-steps.js';
 import { bestServer, holdingsOf, LOOPBACK_URL, labels } from './text.js';
@@ -43,22 +43,33 @@ function reunite(clusters: readonly Cluster[]): readonly Step[] {
   const recover = {
     text: 'Stop the servers of the other clusters, and start its own missing members. If their data is lost, follow docs/guides/lose-the-quorum.md',
   };
-  const merges = copies.flatMap((copy, i) => onlyIf(`you do not keep cluster ${i + 1}`, mergeSteps(copy, kept)));
+  const merges = copies.flatMap((copy, i) =>
+    onlyIf(`drop-cluster-${i + 1}`, `you do not keep cluster ${i + 1}`, mergeSteps(copy, kept)),
+  );
   return [
-    { text: 'If they are meant to be separate, correct the endpoints, and skip the other steps' },
-    { text: 'Stop the clients, and run this command again if any has written meanwhile' },
+    when('meant-separate', 'If they are meant to be separate, correct the endpoints, and skip the other steps'),
+    doing('stop-clients', 'Stop the clients, and run this command again if any has written meanwhile'),
     ...copies.flatMap(({ steps }) => steps),
-    { text: choice },
-    ...(withData.every(({ hasLeader }) => hasLeader) ? [] : onlyIf('the kept cluster has no leader', [recover])),
+    doing('decide', choice),
+    ...(withData.every(({ hasLeader }) => hasLeader)
+      ? []
+      : onlyIf('no-leader', 'the kept cluster has no leader', [recover])),
     ...(certain === undefined ? merges : []),
-    { text: 'Remove force-new-cluster from the settings of every server that has it' },
+    doing('restart', 'Remove force-new-cluster from the settings of every server that has it', {
+      without: ['--force-new-cluster'],
+    }),
     ...(certain === undefined
-      ? clusters.flatMap((cluster, i) => onlyIf(`you keep cluster ${i + 1}`, peerUrlSteps(cluster, clusters)))
+      ? clusters.flatMap((cluster, i) =>
+          onlyIf(`keep-cluster-${i + 1}`, `you keep cluster ${i + 1}`, peerUrlSteps(cluster, clusters)),
+        )
       : peerUrlSteps(certain, clusters)),
-    ctlStep(
-      'List the kept members. Then take the next steps for one server of the other clusters at a time. MEMBER_ID is the id that is listed with its peer URL, and never that of a kept server',
-      kept,
-      ['member', 'list'],
+    doing(
+      'list-members',
+      ctlStep(
+        'List the kept members. Then take the next steps for one server of the other clusters at a time. MEMBER_ID is the id that is listed with its peer URL, and never that of a kept server',
+        kept,
+        ['member', 'list'],
+      ),
     ),
     ...replaceSteps(clusters[0]!, ANY_SERVER, kept),
   ];

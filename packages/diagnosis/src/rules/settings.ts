@@ -1,4 +1,5 @@
 import type { Cluster } from '../clusters.js';
+import { doing } from '../command.js';
 import type { Finding } from '../finding.js';
 import { versionOf } from './text.js';
 
@@ -54,7 +55,11 @@ export function* checkSettings({ running, members }: Cluster): Iterable<Finding>
         'Later releases do that again if the data directory or the peer listeners change.',
       ],
       remedy: [
-        { text: 'Remove the setting from its flags, variables or configuration file, and only then restart it' },
+        doing(
+          'restart',
+          'Remove the setting from its flags, variables or configuration file, and only then restart it',
+          { member: label, without: ['--force-new-cluster'] },
+        ),
       ],
     };
   }

@@ -1,5 +1,5 @@
 import { type Cluster, differ, type RunningMember } from '../clusters.js';
-import { ctlStep } from '../command.js';
+import { ctlStep, doing } from '../command.js';
 import type { SelfReport, ServerFacts } from '../facts.js';
 import type { Finding, Step } from '../finding.js';
 import { datedName, onlyIf, snapshotStep } from './data-steps.js';
@@ -14,12 +14,17 @@ const NOTABLE_BYTES = 32e6;
 /** A request of the default maximum size fits into this space. */
 const REQUEST_BYTES = 2 * 2 ** 20;
 
-const PREVENT: Step = { text: 'Start the members with --auto-compaction-retention=1h, unless a client compacts' };
+const RETENTION = '--auto-compaction-retention=1h';
+const PREVENT = doing('restart', `Start the members with ${RETENTION}, unless a client compacts`, {
+  flags: [RETENTION],
+});
 const RETENTION_NOTE =
   'Automatic compaction is enabled. If history fills the quota, it needs a shorter retention or a larger quota.';
-const ENLARGE: Step = {
-  text: 'Restart one member at a time with a larger --quota-backend-bytes. This discards nothing',
-};
+const ENLARGE: Step = doing(
+  'restart',
+  'Restart one member at a time with a larger --quota-backend-bytes. This discards nothing',
+  { flags: ['--quota-backend-bytes=LARGER_QUOTA'] },
+);
 
 /** Finds the alarm NOSPACE, full databases and wasted space. */
 export function* checkStorage(cluster: Cluster): Iterable<Finding> {
@@ -105,14 +110,17 @@ function makeRoom(
   ];
   const release = sizeBytes - usedBytes > WORTH_FREEING * sizeBytes ? [snapshot, defragment] : [];
   const prevent = compactsAutomatically(cluster) ? [] : [PREVENT];
-  const enlargeIfFull = onlyIf('the database is still near its quota', [ENLARGE]);
+  const enlargeIfFull = onlyIf('still-full', 'the database is still near its quota', [ENLARGE]);
   const sizes = sizesOf(cluster);
   if (sizes === undefined) {
     if (revision <= compactRevision) return { content: '', steps: [...release, ...enlargeIfFull] };
     const file = `${datedName(cluster, 'keys')}.json`;
     const measure = ctlStep('Export the current keys, to see their size', server, ['kv', 'export', ''], file);
     const condition = `that file is much smaller than ${sizeText(usedBytes)}`;
-    return { content: '', steps: [measure, ...onlyIf(condition, [...compact, ...prevent]), ...enlargeIfFull] };
+    return {
+      content: '',
+      steps: [measure, ...onlyIf('mostly-history', condition, [...compact, ...prevent]), ...enlargeIfFull],
+    };
   }
   const preview = ctlStep('See which keys and which history take the space', server, ['du']);
   if (sizes.historyBytes > sizes.liveBytes) {
@@ -125,7 +133,7 @@ function makeRoom(
   return {
     // Leases, users and the files' own overhead take space too.
     content: sizes.liveBytes > usedBytes / 2 ? ' of current keys' : '',
-    steps: [preview, ENLARGE, ...onlyIf('you cannot raise the quota', alternative)],
+    steps: [preview, ENLARGE, ...onlyIf('fixed-quota', 'you cannot raise the quota', alternative)],
   };
 }
 

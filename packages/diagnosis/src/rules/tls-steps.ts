@@ -2,18 +2,28 @@
  * Steps that enable TLS in a cluster that is already running.
  */
 import type { Cluster } from '../clusters.js';
-import { ctlStep } from '../command.js';
+import { ctlStep, doing, when } from '../command.js';
 import type { Step } from '../finding.js';
 import { wrongPeerUrl } from './addresses.js';
 import { bestServer } from './text.js';
 
-const PEER_FLAGS = '--peer-cert-file=CERT_FILE --peer-key-file=KEY_FILE --peer-trusted-ca-file=CA_FILE';
+const PEER_FLAGS = ['--peer-cert-file=CERT_FILE', '--peer-key-file=KEY_FILE', '--peer-trusted-ca-file=CA_FILE'];
+const PEER_URLS = ['--listen-peer-urls', '--initial-advertise-peer-urls'];
+const CLIENT = {
+  flags: ['--cert-file=CERT_FILE', '--key-file=KEY_FILE'],
+  secured: ['--listen-client-urls', '--advertise-client-urls'],
+};
 
 export const CLIENT_TLS_STEPS: readonly Step[] = [
-  { text: 'If all clients are local, use a loopback address in --listen-client-urls, and skip the other steps' },
-  {
-    text: 'Restart one member at a time with --cert-file=CERT_FILE --key-file=KEY_FILE, and with https:// in --listen-client-urls and --advertise-client-urls. From then on, its clients need https:// and the CA certificate',
-  },
+  when(
+    'clients-local',
+    'If all clients are local, use a loopback address in --listen-client-urls, and skip the other steps',
+  ),
+  doing(
+    'restart',
+    `Restart one member at a time with ${CLIENT.flags.join(' ')}, and with https:// in ${CLIENT.secured.join(' and ')}. From then on, its clients need https:// and the CA certificate`,
+    CLIENT,
+  ),
 ];
 
 /** All members get their certificates before any URL changes, because they need them to connect to an https:// URL. */
@@ -31,19 +41,35 @@ export function peerTlsSteps(cluster: Cluster): readonly Step[] {
   const hasUnverifiedTls = running.some(({ server }) => server.report?.settings?.peerExposure === 'tls');
   const plain = members.filter(({ peerUrls }) => peerUrls.some((url) => url.startsWith('http:')));
   return [
-    { text: 'Give each member a certificate for its peer address, from one CA, for server and client authentication' },
-    {
-      text: hasUnverifiedTls
-        ? `Restart all members together with ${PEER_FLAGS}, and without --peer-auto-tls. Writes pause, because restarted members may reject the old certificates`
-        : `Restart one member at a time with ${PEER_FLAGS}, and with unchanged URLs`,
-    },
+    doing(
+      'issue-certificates',
+      'Give each member a certificate for its peer address, from one CA, for server and client authentication',
+    ),
+    hasUnverifiedTls
+      ? doing(
+          'restart-together',
+          `Restart all members together with ${PEER_FLAGS.join(' ')}, and without --peer-auto-tls. Writes pause, because restarted members may reject the old certificates`,
+          { flags: PEER_FLAGS, without: ['--peer-auto-tls'] },
+        )
+      : doing('restart', `Restart one member at a time with ${PEER_FLAGS.join(' ')}, and with unchanged URLs`, {
+          flags: PEER_FLAGS,
+        }),
     ...plain.flatMap(({ id, label, peerUrls }) => [
-      ctlStep(`When all members are healthy, store the new peer URL of ${label}`, bestServer(cluster), [
-        ...['member', 'update', id],
-        `--peer-urls=${[...new Set(peerUrls.map((url) => url.replace(/^http:/, 'https:')))].join()}`,
-      ]),
-      { text: `Restart ${label} with https:// in --listen-peer-urls and --initial-advertise-peer-urls` },
+      doing(
+        'when-healthy',
+        ctlStep(`When all members are healthy, store the new peer URL of ${label}`, bestServer(cluster), [
+          ...['member', 'update', id],
+          `--peer-urls=${[...new Set(peerUrls.map((url) => url.replace(/^http:/, 'https:')))].join()}`,
+        ]),
+      ),
+      doing('restart', `Restart ${label} with https:// in ${PEER_URLS.join(' and ')}`, {
+        member: label,
+        secured: PEER_URLS,
+      }),
     ]),
-    { text: 'If a member still listens for peers at an http:// URL, remove that URL, and restart the member' },
+    when(
+      'still-plain',
+      'If a member still listens for peers at an http:// URL, remove that URL, and restart the member',
+    ),
   ];
 }
