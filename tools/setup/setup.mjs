@@ -43,7 +43,9 @@ const SHARED_SETTINGS =
 const PARENT_CHECK_MS = 200;
 const STOP_SIGNALS = ['SIGINT', 'SIGTERM'];
 
-if (Number.parseInt(process.versions.node, 10) < 26) fail(`Kontiki needs Node 26 or newer; this is ${process.version}`);
+const OLDEST_NODE = '26.15';
+if (process.versions.node.localeCompare(OLDEST_NODE, 'en', { numeric: true }) < 0)
+  fail(`Kontiki needs Node ${OLDEST_NODE} or newer; this is ${process.version}`);
 const [stage, program, ...args] = process.argv.slice(2);
 const { install, build } = STAGES[stage] ?? fail(`unknown stage ${stage}; known: ${Object.keys(STAGES).join(', ')}`);
 

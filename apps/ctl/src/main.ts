@@ -1,7 +1,10 @@
 #!/usr/bin/env node
+import { exitOnOldNode } from '@kontiki/daemon/process';
 import { ProcessSignals } from '@kontiki/std/node';
 import { processHost } from './process/process-host.js';
 import { run } from './program.js';
+
+exitOnOldNode();
 
 const signals = new ProcessSignals();
 signals.setDefaults();

@@ -1,6 +1,9 @@
 #!/usr/bin/env node
+import { exitOnOldNode } from '@kontiki/daemon/process';
 import { ProcessSignals } from '@kontiki/std/node';
 import { raiseHeapLimit } from './cli/raise-heap-limit.js';
+
+exitOnOldNode();
 
 // Before signals are handled: one that has arrived would be lost.
 raiseHeapLimit();

@@ -78,9 +78,7 @@ export class Alarms {
   }
 
   #add(alarm: rpc.AlarmMember): void {
-    const members = this.#active.get(alarm.alarm);
-    if (members === undefined) this.#active.set(alarm.alarm, new Map([[alarm.memberID, alarm]]));
-    else members.set(alarm.memberID, alarm);
+    this.#active.getOrInsert(alarm.alarm, new Map()).set(alarm.memberID, alarm);
     this.#count++;
     this.#onChange(alarm, true);
   }

@@ -14,7 +14,7 @@ export function parseInitialCluster(text: string): Parsed<InitialCluster> {
     const name = (equals < 0 ? part : part.slice(0, equals)).trim();
     const url = equals < 0 ? '' : part.slice(equals + 1).trim();
     if (url === '') return { problem: `error setting up initial cluster: expected name=url instead of ${part.trim()}` };
-    texts.set(name, [...(texts.get(name) ?? []), url]);
+    texts.getOrInsert(name, []).push(url);
   }
   const cluster = new Map<string, readonly EndpointUrl[]>();
   const seen = new Set<string>();

@@ -1,4 +1,4 @@
-/** Where Node cannot space TCP keep-alive probes, both ends of a silent connection send frames in their place. */
+/** Where the runtime cannot space TCP keep-alive probes, the client of a silent connection sends frames in their place. */
 import { once } from 'node:events';
 import { connect, Socket } from 'node:net';
 import { ManualClock } from '@kontiki/std/testing';
@@ -12,15 +12,15 @@ import { serve, stream, unary } from './support.js';
 
 const MINUTE_MS = 60_000;
 
-/** Makes `setKeepAlive` look like that of an older or a newer Node. @returns the idle times that it is called with */
-function useNode(version: 'older' | 'newer'): number[] {
+/** Makes `setKeepAlive` look like that of Bun and Deno. @returns the idle times that it is called with */
+function withoutSpacedProbes(): number[] {
   const { setKeepAlive } = Socket.prototype;
   const idleTimesMs: number[] = [];
   const fake = function (this: Socket, _enable?: unknown, idleMs?: number): Socket {
     if (idleMs !== undefined) idleTimesMs.push(idleMs);
     return this;
   };
-  Socket.prototype.setKeepAlive = Object.defineProperty(fake, 'length', { value: version === 'older' ? 2 : 4 });
+  Socket.prototype.setKeepAlive = Object.defineProperty(fake, 'length', { value: 2 });
   onTestFinished(() => {
     Socket.prototype.setKeepAlive = setKeepAlive;
   });
@@ -55,14 +55,7 @@ async function connectSilently(
   return wait;
 }
 
-it('a server pings within each minute, and needs no answer', async () => {
-  useNode('older');
-  const wait = await connectSilently(true);
-  for (let i = 0; i < 10; i++) expect(new Set(await wait(MINUTE_MS))).toEqual(new Set(['Ping']));
-});
-
-it('a server does not ping if Node can space its probes', async () => {
-  useNode('newer');
+it('a server sends nothing to a silent client', async () => {
   const wait = await connectSilently(true);
   expect(await wait(10 * MINUTE_MS)).toEqual([]);
 });
@@ -70,15 +63,14 @@ it('a server does not ping if Node can space its probes', async () => {
 it.each<[limits: Partial<GrpcLimits>, hasCall: boolean]>([
   [{ idleMs: 5 * MINUTE_MS }, false],
   [{ keepaliveIntervalMs: 5 * MINUTE_MS }, true],
-])('a server still closes the connection after %o', async (limits, hasCall) => {
-  useNode('older');
+])('a server closes the connection after %o', async (limits, hasCall) => {
   const wait = await connectSilently(hasCall, limits);
   expect(await wait(4 * MINUTE_MS)).not.toContain('GoAway 0');
   expect(await wait(2 * MINUTE_MS)).toContain('GoAway 0');
 });
 
 it('a client sends a frame before each probe is due, which no limit on pings counts', async () => {
-  const idleTimesMs = useNode('older');
+  const idleTimesMs = withoutSpacedProbes();
   const calls: StreamCall[] = [];
   const serving = await serve(
     { '/t.T/Watch': stream((call) => void calls.push(call)), '/t.T/Get': unary((call) => call.respond()) },

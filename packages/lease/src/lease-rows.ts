@@ -95,10 +95,6 @@ export class LeaseRows {
     return this.#ttlSeconds.get(row);
   }
 
-  remainingSecondsOf(row: number): number {
-    return this.#remainingSeconds.get(row);
-  }
-
   setRemainingSeconds(row: number, remainingSeconds: number): void {
     this.#remainingSeconds.set(row, remainingSeconds);
   }

@@ -32,10 +32,6 @@ const LEASE = 0x30;
 /** The field of RangeResponse with the KeyValues. */
 const KVS = 0x12;
 
-/** Node's method for a part of a buffer. Takes a third of the time of `toLatin1`, since it needs no view. */
-const latin1Slice: ((this: Uint8Array, start: number, end: number) => string) | undefined =
-  typeof Buffer === 'undefined' ? undefined : Buffer.prototype.latin1Slice;
-
 const BEYOND_LATIN1 = /[\u0100-\uffff]/;
 
 const allocateNew: Allocate = (length) => new Uint8Array(length);
@@ -154,11 +150,7 @@ export function writeKeyOnlyField(
 /** Throws `CORRUPT`. */
 export function decodeKey(bytes: Uint8Array): Key {
   const { keyStart, keyEnd } = readFields(bytes);
-  return latin1Between(bytes, keyStart, keyEnd);
-}
-
-export function latin1Between(bytes: Uint8Array, start: number, end: number): Key {
-  return latin1Slice === undefined ? toLatin1(bytes.subarray(start, end)) : latin1Slice.call(bytes, start, end);
+  return toLatin1(bytes, keyStart, keyEnd);
 }
 
 /** @returns a stored KeyValue without its value; `bytes` itself if it has none. Throws `CORRUPT`. */

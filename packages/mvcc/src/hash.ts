@@ -9,9 +9,9 @@
  *   exist, since etcd stops at its tombstone.
  * - A tombstone at the compacted revision is never included: some versions of etcd remove it and some do not.
  */
-import { crc32c, fromLatin1 } from '@kontiki/std';
+import { crc32c, fromLatin1, toLatin1 } from '@kontiki/std';
 import type { Backend, VersionCursor } from './backend/backend.js';
-import { latin1Between, readFields } from './codec.js';
+import { readFields } from './codec.js';
 import { HistoryChecksum } from './history-checksum.js';
 import type { KeyIndex } from './index/key-index.js';
 import { all } from './range.js';
@@ -100,5 +100,5 @@ function isIncluded(index: KeyIndex, version: VersionCursor, shownAt: number, co
 
 function keyOf({ bytes, start, end }: VersionCursor): Key {
   const { keyStart, keyEnd } = readFields(bytes, start, end);
-  return latin1Between(bytes, keyStart, keyEnd);
+  return toLatin1(bytes, keyStart, keyEnd);
 }

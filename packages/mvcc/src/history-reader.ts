@@ -1,6 +1,6 @@
-import { copy } from '@kontiki/std';
+import { copy, toLatin1 } from '@kontiki/std';
 import type { Backend, VersionCursor } from './backend/backend.js';
-import { latin1Between, readFields } from './codec.js';
+import { readFields } from './codec.js';
 import type { StoreState } from './store-state.js';
 import { DeleteRunFolder } from './txn/delete-runs.js';
 import { runBlocking } from './txn/steps.js';
@@ -107,6 +107,6 @@ function toChange(version: VersionCursor, history: Backend['history']): StoredCh
   const encoded =
     cached !== undefined && 2 * cached.length >= cached.buffer.byteLength ? cached : copy(bytes.subarray(start, end));
   const { keyStart, keyEnd } = readFields(encoded);
-  const key = latin1Between(encoded, keyStart, keyEnd);
+  const key = toLatin1(encoded, keyStart, keyEnd);
   return { key, type: tombstone ? 'delete' : 'put', encoded, revision: { main, sub } };
 }

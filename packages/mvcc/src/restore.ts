@@ -1,8 +1,8 @@
-import { LargeMap } from '@kontiki/std';
+import { LargeMap, toLatin1 } from '@kontiki/std';
 import type { Backend } from './backend/backend.js';
 import { readMarks } from './backend/layout.js';
 import { loadCachedIndex } from './cached-index.js';
-import { latin1Between, readFields } from './codec.js';
+import { readFields } from './codec.js';
 import { MvccError } from './errors.js';
 import { KeyIndex } from './index/key-index.js';
 import { keyOrder } from './index/key-order.js';
@@ -85,7 +85,7 @@ export async function restore(
       if (main < newest) throw new MvccError('CORRUPT', `revision ${main} is stored out of order`);
       newest = main;
       const fields = readFields(bytes, versions.start, versions.end);
-      const key = latin1Between(bytes, fields.keyStart, fields.keyEnd);
+      const key = toLatin1(bytes, fields.keyStart, fields.keyEnd);
       batch.add(key, main, versions.ordinal, versions.tombstone, fields.createRevision, fields.version);
       if (fields.hasLease) {
         // Consecutive keys often have the same lease, and then share one bigint.

@@ -161,16 +161,7 @@ export class SimNetwork<Address, Message> {
   }
 
   #link(from: Address, to: Address): Link {
-    let links = this.#links.get(from);
-    if (links === undefined) {
-      links = new Map();
-      this.#links.set(from, links);
-    }
-    let link = links.get(to);
-    if (link === undefined) {
-      link = { cut: false, quality: undefined, busyUntilMs: 0 };
-      links.set(to, link);
-    }
-    return link;
+    const links = this.#links.getOrInsertComputed(from, () => new Map());
+    return links.getOrInsertComputed(to, () => ({ cut: false, quality: undefined, busyUntilMs: 0 }));
   }
 }

@@ -5,13 +5,6 @@ export class Deferred<T> {
   readonly reject: (error: unknown) => void;
 
   constructor() {
-    let resolve!: (value: T) => void;
-    let reject!: (error: unknown) => void;
-    this.promise = new Promise<T>((onValue, onError) => {
-      resolve = onValue;
-      reject = onError;
-    });
-    this.resolve = resolve;
-    this.reject = reject;
+    ({ promise: this.promise, resolve: this.resolve, reject: this.reject } = Promise.withResolvers<T>());
   }
 }

@@ -40,5 +40,5 @@ it.each(readmes)('$page says how to pack the tarballs, and installs all that are
     expect(tarballs).not.toEqual([]);
     expect(tarballs).toEqual(expect.arrayContaining(tarballs.flatMap(neededBy)));
   }
-  if (text.includes('```ts\n')) expect(text).toContain('npx tsx');
+  if (text.includes('```ts\n')) expect(text).toContain('node example.mts');
 });

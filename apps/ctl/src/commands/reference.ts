@@ -96,7 +96,7 @@ function describeFlags(flags: readonly Flag[], heading: string, described: Map<s
     const link = `[${earlier}](#${earlier.toLowerCase().replaceAll(' ', '-')})`;
     return wrap(`${earlier === COMMON ? link : `Flags of ${link}`}: ${namesOf(flagsBelow(earlier))}.`);
   });
-  for (const row of own.map(rowOf)) if (!described.has(row)) described.set(row, heading);
+  for (const row of own.map(rowOf)) described.getOrInsert(row, heading);
   return [...(own.length === 0 ? [] : [flagTable(own)]), ...named];
 }
 

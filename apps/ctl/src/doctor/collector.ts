@@ -33,7 +33,7 @@ export class Collector implements AsyncDisposable {
     setMaxListeners(0, deadline.signal);
     const tasks = new Map<string, ReturnType<EndpointReader['read']>>();
     const start = (key: string, task: () => ReturnType<EndpointReader['read']>): void => {
-      if (!tasks.has(key)) tasks.set(key, task());
+      void tasks.getOrInsertComputed(key, () => task());
     };
     const clusterIds = new Set<string | undefined>();
     const isRemote = !this.#given.some((url) => LOCAL_URL.test(url));
@@ -80,9 +80,10 @@ export class Collector implements AsyncDisposable {
     const isGiven = this.#given.includes(url);
     // A stored client URL may be outdated and lead to somebody else's server, which must not get the password.
     const credentials = isGiven ? this.#settings.credentials : undefined;
-    const reader = this.#readers.get(url) ?? new EndpointReader(url, isGiven, { ...this.#settings, credentials });
-    this.#readers.set(url, reader);
-    return reader;
+    return this.#readers.getOrInsertComputed(
+      url,
+      () => new EndpointReader(url, isGiven, { ...this.#settings, credentials }),
+    );
   }
 
   /** A revision that all members with a leader had in the previous sample. */

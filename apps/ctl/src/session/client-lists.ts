@@ -30,8 +30,7 @@ export async function readClients(
   const askOnce = (url: string, key: string): Promise<ClientsPage[]> => {
     const name = `${key} ${url.replace(/^https?:\/\//, '')}`;
     const request = { key: Buffer.from(key, 'base64'), limit, memberID: 0n };
-    if (!asked.has(name)) asked.set(name, readPages({ ...settings, endpoints: [url] }, request, timeoutMs));
-    return asked.get(name)!;
+    return asked.getOrInsertComputed(name, () => readPages({ ...settings, endpoints: [url] }, request, timeoutMs));
   };
   const wanted = Buffer.from(key).toString('base64');
   const members = await firstOf(settings.endpoints.map((url) => askOnce(url, wanted))).then(

@@ -43,7 +43,7 @@ export async function listRotated(path: string, onUnreadable?: (error: unknown) 
     describeFile(join(dirname(path), name)).catch((error) => void onUnreadable?.(error));
   while (names.length > 0) {
     for (const file of await Promise.all(names.splice(0, MAX_OPEN_FILES).map(describe)))
-      if (file !== undefined && !files.has(file.first.hash)) files.set(file.first.hash, file);
+      if (file !== undefined) files.getOrInsert(file.first.hash, file);
   }
   const current = await describeFile(path);
   if (current !== undefined) files.set(current.first.hash, current);

@@ -123,8 +123,7 @@ export class Candidates {
     const connectedSince = candidacies.connectedSince(id);
     if (this.#contacts.get(id)?.connectedSince !== connectedSince) this.#contacts.delete(id);
     if (connectedSince === undefined) return undefined;
-    const contact = this.#contacts.get(id) ?? { connectedSince, askAtMs: 0, quickAtMs: Number.NEGATIVE_INFINITY };
-    this.#contacts.set(id, contact);
+    const contact = this.#contacts.getOrInsert(id, { connectedSince, askAtMs: 0, quickAtMs: Number.NEGATIVE_INFINITY });
     if (clock.monotonic() >= contact.askAtMs) void this.#ask(id, contact, self);
     return contact;
   }

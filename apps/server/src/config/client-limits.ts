@@ -48,7 +48,7 @@ export function limitTrailersOf(
   for (const { name, isFlag, value, error } of limits) {
     if (error === undefined) continue;
     const shown = `${isFlag ? '--' : ''}${name}=${value}`;
-    texts.set(error, [...(texts.get(error) ?? []), shown]);
+    texts.getOrInsert(error, []).push(shown);
   }
   return new Map([...texts].map(([error, shown]) => [error, { 'kontiki-limit': shown.join(', ') }]));
 }

@@ -42,8 +42,7 @@ function missingIn(text: string, words: readonly Word[]): readonly Word[] {
   // A value may have a megabyte, so it is not converted again for each word.
   const texts = new Map<Fold, string>();
   return words.filter(({ fold, folded }) => {
-    if (!texts.has(fold)) texts.set(fold, fold(text));
-    return !texts.get(fold)!.includes(folded);
+    return !texts.getOrInsertComputed(fold, () => fold(text)).includes(folded);
   });
 }
 

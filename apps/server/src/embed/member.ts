@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { checkBootstrap } from '@kontiki/cluster';
 import { openLogger, type ServerLogger } from '@kontiki/daemon/log';
+import { nodeVersionProblem } from '@kontiki/daemon/process';
 import { Deferred, noopLogger } from '@kontiki/std';
 import { stayAlive, systemClock, systemResolver } from '@kontiki/std/node';
 import { RecordingLogger } from '../observability/recording-logger.js';
@@ -18,6 +19,8 @@ import { type MemberOptions, MemberOptionsError, parseMemberOptions } from './me
  * @throws MemberOptionsError; Error if an address cannot be bound
  */
 export async function startMember(options: MemberOptions): Promise<Member> {
+  const tooOld = nodeVersionProblem();
+  if (tooOld !== undefined) throw new Error(tooOld);
   const { options: parsed, warnings } = parseMemberOptions(options);
   const { dataDirectory, walDirectory = `${dataDirectory}/member/wal` } = parsed.member;
   const problem = existsSync(walDirectory) ? undefined : await checkBootstrap(parsed, systemResolver.address);

@@ -37,7 +37,7 @@ export function compareHashes(
   const groups = new Map<string, bigint[]>();
   for (const { id, hash, isAhead = false } of comparable) {
     const key = `${hash} ${isAhead}`;
-    groups.set(key, [...(groups.get(key) ?? []), id]);
+    groups.getOrInsert(key, []).push(id);
   }
   const votesOf = (ids: readonly bigint[]): number => ids.filter((id) => voters.includes(id)).length;
   const compared = comparable.map(({ id }) => id);

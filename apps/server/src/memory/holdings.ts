@@ -105,9 +105,7 @@ export class Holdings {
   }
 
   #countsOf(user: string): Counts {
-    const counts = this.#byUser.get(user) ?? { user, leases: 0, watchers: 0, memoryBytes: 0 };
-    this.#byUser.set(user, counts);
-    return counts;
+    return this.#byUser.getOrInsertComputed(user, () => ({ user, leases: 0, watchers: 0, memoryBytes: 0 }));
   }
 
   #change(owner: Counts, leases: number, watchers: number, memoryBytes: number): void {

@@ -55,7 +55,7 @@ export class GrpcMetrics {
   /** Must be called for every service before its calls are counted. */
   register(service: CountedService): void {
     for (const method of Object.values(service.methods)) {
-      if (!this.#methods.has(method)) this.#methods.set(method, this.#create(service.fullName, method));
+      this.#methods.getOrInsertComputed(method, () => this.#create(service.fullName, method));
     }
   }
 

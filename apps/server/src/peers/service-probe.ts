@@ -39,12 +39,11 @@ export class ServiceProbe {
    */
   async servesClients({ id, clientUrls, peerUrls }: Pick<Member, 'id' | 'clientUrls' | 'peerUrls'>): Promise<boolean> {
     const { toClientUrls, toPeerUrls, ownClientUrls, clock, logger } = this.#options;
-    const ports = this.#members.get(id) ?? {
+    const ports = this.#members.getOrInsertComputed(id, () => ({
       client: new ProbedPort(toClientUrls, HEALTH_PATH, clock),
       peer: new ProbedPort(toPeerUrls, PEER_PATH, clock),
       hasWarned: false,
-    };
-    this.#members.set(id, ports);
+    }));
     const distinctUrls = clientUrls.filter((url) => !ownClientUrls.includes(url));
     const health = /"health":"(true|false)"/.exec((await ports.client.get(distinctUrls)) ?? '');
     if (health !== null) return health[1] === 'true';

@@ -13,8 +13,6 @@ export interface Http2Limits {
   readonly clock: Clock;
   readonly streamWindowBytes: number;
   readonly connectionWindowBytes: number;
-  /** Interval of pings whose answers are not awaited; `Infinity` for none. */
-  readonly maxSilenceMs: number;
   isStreaming(path: string): boolean;
   /** Must not serve later calls: the client is told that they were not processed, and sends them again. */
   onGoAway(): void;
@@ -29,8 +27,6 @@ const RESET_OPTIONS = { streamResetBurst: 100_000, streamResetRate: 100_000 };
 const RESETS = { streamResetBurst: 10_000, streamResetRate: 1_000 };
 /** The rest is for resets that cannot be counted, because they cross the response to a unary call. */
 const USABLE_RESETS = 0.8 * RESETS.streamResetBurst;
-/** Node fails further pings, and grpc-js closes the connection if one of its own fails. */
-const MAX_UNANSWERED_PINGS = 1_000;
 
 /** Creates the injector of a server that has one connection. */
 export function createInjector(
@@ -40,7 +36,6 @@ export function createInjector(
 ): ConnectionInjector {
   const { commonServerOptions: options = {}, http2Servers } = server as unknown as ServerFields;
   Object.assign(options, RESET_OPTIONS, {
-    maxOutstandingPings: 2 * MAX_UNANSWERED_PINGS,
     settings: { ...options.settings, initialWindowSize: limits.streamWindowBytes },
   });
   const injector = server.createConnectionInjector(credentials);
@@ -48,23 +43,10 @@ export function createInjector(
     http2Server.once('session', (session: ServerHttp2Session) => {
       session.once('connect', () => session.destroyed || session.setLocalWindowSize(limits.connectionWindowBytes));
       goAwayBeforeResetLimit(session, limits);
-      pingRegularly(session, limits);
       session.prependListener('stream', respondLikeEtcd);
     });
   }
   return injector;
-}
-
-/** Sends pings in place of TCP keep-alive probes. A session does not report silence, so a busy one gets them too. */
-function pingRegularly(session: ServerHttp2Session, { clock, maxSilenceMs }: Http2Limits): void {
-  if (!Number.isFinite(maxSilenceMs)) return;
-  let unanswered = 0;
-  const timer = clock.every(maxSilenceMs, () => {
-    if (session.destroyed || unanswered >= MAX_UNANSWERED_PINGS) return;
-    unanswered++;
-    session.ping(() => unanswered--);
-  });
-  session.once('close', () => timer.cancel());
 }
 
 /**

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { type ClientHttp2Session, type ClientHttp2Stream, connect, constants } from 'node:http2';
-import { type AddressInfo, connect as connectTcp, createServer, Socket } from 'node:net';
+import { type AddressInfo, connect as connectTcp, createServer } from 'node:net';
 import type { MessageSource, Method, StreamCall, UnaryCall } from '@kontiki/grpc';
 import { noopLogger } from '@kontiki/std';
 import { systemClock } from '@kontiki/std/node';
@@ -124,22 +124,6 @@ it('counts the memory of tiny responses, and sends them in order before the stat
   expect(await finished).toMatchObject({ code: 0 });
   expect(Buffer.concat(received).equals(Buffer.concat(sent))).toBe(true);
   await expect.poll(() => served.engine.queuedBytes).toBe(0);
-});
-
-it('pings a silent client within each minute if Node cannot space its TCP keep-alive probes', async () => {
-  const { setKeepAlive } = Socket.prototype;
-  Socket.prototype.setKeepAlive = function (this: Socket, enable?: unknown, idleMs?: number): Socket {
-    return setKeepAlive.call(this, enable as boolean, idleMs);
-  };
-  onTestFinished(() => {
-    Socket.prototype.setKeepAlive = setKeepAlive;
-  });
-  const clock = new ManualClock();
-  const served = await serve({ clock });
-  call(served, 'Stream');
-  const stream = await arrived(served.streams);
-  for (let i = 0; i < 20; i++) await Promise.all([once(served.session, 'ping'), clock.advance(60_000)]);
-  expect(stream.cancelled).toBe(false);
 });
 
 it('pauses the handler of a stream until its client reads', async () => {

@@ -1,7 +1,6 @@
 import type { Socket } from 'node:net';
 import type { ConnectionInjector, ServerOptions } from '@grpc/grpc-js';
 import { DEFAULT_LIMITS, type RequestCounter, StatusCode } from '@kontiki/grpc';
-import { maxSilenceMs } from '@kontiki/std/node';
 import { remoteAddressOf } from '../address/remote-address.js';
 import type { GrpcEngine, GrpcEngineOptions } from '../grpc/engine.js';
 import type { GrpcJs, LibraryCall } from './call.js';
@@ -80,8 +79,6 @@ export class GrpcJsServer implements GrpcEngine {
     const injector = createInjector(server, ServerCredentials.createInsecure(), {
       ...DEFAULT_LIMITS,
       clock,
-      // A unix socket has no address, and no outages.
-      maxSilenceMs: socket.remoteAddress === undefined ? Number.POSITIVE_INFINITY : maxSilenceMs(),
       isStreaming: (path) => methods.get(path)?.kind === 'stream',
       onGoAway: () => {
         isGoingAway = true;

@@ -27,13 +27,9 @@ export function expose(families: Iterable<MetricFamily>): string {
 }
 
 function startsOf(name: string, series: Series): readonly string[] {
-  let starts = lineStarts.get(series);
-  if (starts === undefined) {
-    const { labels, cell } = series;
-    starts = cell instanceof HistogramData ? histogramStarts(name, labels, cell.bounds) : [lineStart(name, labels)];
-    lineStarts.set(series, starts);
-  }
-  return starts;
+  return lineStarts.getOrInsertComputed(series, ({ labels, cell }) =>
+    cell instanceof HistogramData ? histogramStarts(name, labels, cell.bounds) : [lineStart(name, labels)],
+  );
 }
 
 function histogramStarts(name: string, labels: Labels, bounds: readonly number[]): readonly string[] {

@@ -176,12 +176,7 @@ function compareLists(a: readonly string[], b: readonly string[]): number {
 export function memoize<T>(create: (name: string) => T): (name: string) => T {
   const created = new Map<string, T>();
   return (name) => {
-    let value = created.get(name);
-    if (value === undefined) {
-      value = create(name);
-      created.set(name, value);
-    }
-    return value;
+    return created.getOrInsertComputed(name, create);
   };
 }
 

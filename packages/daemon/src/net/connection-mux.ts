@@ -318,7 +318,7 @@ function groupByAddress(urls: readonly EndpointUrl[]): Iterable<readonly Endpoin
   const groups = new Map<string, EndpointUrl[]>();
   for (const url of urls) {
     const address = url.text.slice(url.text.indexOf('://'));
-    groups.set(address, [...(groups.get(address) ?? []), url]);
+    groups.getOrInsert(address, []).push(url);
   }
   return groups.values();
 }

@@ -61,8 +61,7 @@ export class PendingConnections {
     const address = addressPrefix(socket.remoteAddress ?? '');
     const deadline = this.#clock.after(firstRequestTimeoutMs, () => socket.destroy());
     this.#all.set(socket, { sinceMs, address, cancelTimeout: () => deadline.cancel() });
-    const sameAddress = this.#byAddress.get(address) ?? new Set();
-    this.#byAddress.set(address, sameAddress.add(socket));
+    const sameAddress = this.#byAddress.getOrInsertComputed(address, () => new Set()).add(socket);
     this.#countByAddress.increment(address);
     // Clients of a unix socket have no address that could tell them apart.
     let closed = address === '' ? 0 : this.#closeExcess(sameAddress, maxPendingPerAddress, sinceMs - minPendingMs);

@@ -14,11 +14,10 @@ export function fromCpuProfile({
 }: Profiler.Profile): Profile {
   const totals = new Map<number, { count: number; micros: number }>();
   for (const [i, id] of samples.entries()) {
-    const total = totals.get(id) ?? { count: 0, micros: 0 };
+    const total = totals.getOrInsert(id, { count: 0, micros: 0 });
     total.count++;
     // A delta is the time since the sample before it.
     total.micros += Math.max(0, timeDeltas[i + 1] ?? 0);
-    totals.set(id, total);
   }
   const parents = new Map(nodes.flatMap((node) => (node.children ?? []).map((child) => [child, node] as const)));
   const stacks: StackSample[] = [];

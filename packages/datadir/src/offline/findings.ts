@@ -30,7 +30,7 @@ export class Findings {
   }
 
   repairable(path: string, problem: string, remedy: string): void {
-    if (!this.#byPath.has(path)) this.#byPath.set(path, { path, severity: 'repairable', problem, remedy });
+    this.#byPath.getOrInsert(path, { path, severity: 'repairable', problem, remedy });
   }
 
   /** By path. */

@@ -1,6 +1,5 @@
 import type { Socket } from 'node:net';
 import type { Clock } from '@kontiki/std';
-import { maxSilenceMs } from '@kontiki/std/node';
 import type { Budget } from '../limits/guards.js';
 import type { GrpcLimits } from '../limits/limits.js';
 import type { CallInfo, RequestCounter } from '../method.js';
@@ -107,8 +106,6 @@ export class ServerSocket implements WaitingConnection {
       onFirstCall,
       counter,
       nowMs: host.clock.monotonic(),
-      // A unix socket has no address, and no outages.
-      maxSilenceMs: socket.remoteAddress === undefined ? undefined : maxSilenceMs(),
       wake: () => {
         if (!isConstructing) host.scheduleFlush(this);
       },

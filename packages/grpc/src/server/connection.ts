@@ -14,7 +14,6 @@ import { FloodGuard, PingPolicy, type SuspiciousKind } from '../limits/guards.js
 import type { GrpcLimits } from '../limits/limits.js';
 import type { RequestCounter } from '../method.js';
 import type { PlainHttpHandler } from '../plain-http.js';
-import { SilenceTimer } from '../timing/silence-timer.js';
 import { CallTable } from './call-table.js';
 import { ConnectionTimeouts } from './connection-timeouts.js';
 import { FrameHandler, type FrameHandlerHost } from './frame-handler.js';
@@ -29,8 +28,6 @@ export interface ConnectionOptions {
   readonly onFirstCall?: Parameters<FrameHandler['onFirstCall']>[0] | undefined;
   readonly counter?: RequestCounter | undefined;
   readonly nowMs: number;
-  /** Silence after which a PING is sent whose answer is not awaited. Default: none is sent. */
-  readonly maxSilenceMs?: number | undefined;
   /** There is output, or the connection has ended. Must not call back into the connection. */
   wake(): void;
   /** There is output that can wait a few milliseconds for other output. Default: {@link wake}. */
@@ -67,7 +64,6 @@ export class Connection implements FrameHandlerHost {
   readonly #reader: FrameReader;
   readonly #sender: ResponseSender;
   readonly #floods: FloodGuard;
-  readonly #silence: SilenceTimer;
   #nowMs: number;
   #endedReason: string | undefined;
 
@@ -85,7 +81,6 @@ export class Connection implements FrameHandlerHost {
     this.#wake = wake;
     this.#nowMs = this.#messagesCheckedMs = nowMs;
     this.timeouts = new ConnectionTimeouts(limits, nowMs);
-    this.#silence = new SilenceTimer(options.maxSilenceMs, nowMs);
     this.#floods = new FloodGuard(limits);
     this.pings = new PingPolicy(limits);
     this.calls = new CallTable({
@@ -165,7 +160,6 @@ export class Connection implements FrameHandlerHost {
   receive(chunk: Buffer, nowMs: number): void {
     this.#nowMs = this.#frames.nowMs = nowMs;
     this.timeouts.seen(nowMs);
-    this.#silence.seen(nowMs);
     this.#reader.read(chunk);
     this.calls.endOfInput();
     if (this.#reader.midFrame || this.#frames.midHeaderBlock) this.timeouts.frameIncomplete(nowMs);
@@ -186,9 +180,7 @@ export class Connection implements FrameHandlerHost {
     }
     const due = this.timeouts.due(nowMs, this.calls.size, this.#isDraining);
     if (due?.kind === 'end') return this.closeForLimit(due.limit, due.code);
-    // A congested socket has data in flight already.
-    const isSilent = this.#silence.due(nowMs) && !this.congested;
-    if (due?.kind === 'ping' || isSilent) this.#sender.writer.frame(FrameType.Ping, 0, 0, KEEPALIVE_PING);
+    if (due?.kind === 'ping') this.#sender.writer.frame(FrameType.Ping, 0, 0, KEEPALIVE_PING);
     if (due?.kind === 'drain') {
       const graceMs = due.limit === 'maxAgeMs' ? this.#limits.maxAgeGraceMs : Number.POSITIVE_INFINITY;
       this.drain(nowMs, due.limit, graceMs);

@@ -92,7 +92,6 @@ export class ClientOutput {
 }
 
 function waitingOf(response: Uint8Array, suffix: Uint8Array): Waiting {
-  let waiting = shared.get(response);
-  if (waiting === undefined) shared.set(response, (waiting = { response: copy(response), suffix }));
+  const waiting = shared.getOrInsertComputed(response, () => ({ response: copy(response), suffix }));
   return equals(waiting.suffix, suffix) ? waiting : { response: waiting.response, suffix };
 }

@@ -62,8 +62,12 @@ export class WatchHub {
   /** Makes a watcher a candidate for sharing. */
   add(candidate: Subscriber): void {
     const key = keyOf(candidate.request);
-    const group = this.#groups.get(key) ?? { key, candidates: new Set(), subscribers: new Set(), shared: undefined };
-    this.#groups.set(key, group);
+    const group = this.#groups.getOrInsert(key, {
+      key,
+      candidates: new Set(),
+      subscribers: new Set(),
+      shared: undefined,
+    });
     this.#groupOf.set(candidate, group);
     group.candidates.add(candidate);
     if (group.shared === undefined && group.candidates.size > 1) this.#share(group, candidate.request);

@@ -58,7 +58,7 @@ export class WatchUpdate {
         const revision = Math.max(event.kv!.modRevision, createdRevision);
         if (revision !== previous) {
           fragment = [];
-          responses.set(revision, [...(responses.get(revision) ?? []), fragment]);
+          responses.getOrInsert(revision, []).push(fragment);
         }
         fragment.push(event);
         previous = revision;

@@ -18,8 +18,7 @@ export class Watches {
   async serve(call: StreamCall): Promise<void> {
     const { traceparent: _, tracestate: __, ...headers } = metadataOf(call);
     const key = JSON.stringify(headers);
-    const hub = this.#hubs.get(key) ?? new WatchHub(this.#dependencies, headers, this.shared);
-    this.#hubs.set(key, hub);
+    const hub = this.#hubs.getOrInsertComputed(key, () => new WatchHub(this.#dependencies, headers, this.shared));
     hub.clients++;
     const client = new ClientWatchers(call, hub, this.#dependencies);
     this.#clients.add(client);

@@ -42,8 +42,7 @@ export async function checkStateMachine<M extends Machine>(
   const compare = (what: string, value: unknown): void => {
     // A copy, because the value may be a part of the state.
     const actual: unknown = deserialize(serialize(value));
-    if (!expected.has(what)) expected.set(what, actual);
-    const first = expected.get(what);
+    const first = expected.getOrInsert(what, actual);
     if (isDeepStrictEqual(actual, first)) return;
     throw new AssertionError(`${what} is ${inspect(actual, { depth: 8 })}, but was ${inspect(first, { depth: 8 })}`);
   };

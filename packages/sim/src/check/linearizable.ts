@@ -55,9 +55,7 @@ export function checkLinearizable<Input, Output, State>(
   const groups = new Map<string, Operation<Input, Output>[]>();
   for (const operation of operations) {
     const key = model.keyOf?.(operation.input) ?? '';
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [operation]);
-    else group.push(operation);
+    groups.getOrInsert(key, []).push(operation);
   }
   let steps = 0;
   let undecided: LinearizableResult<Input, Output> | undefined;

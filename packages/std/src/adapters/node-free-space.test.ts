@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { mayUseReserve, usableBytes } from './node-free-space.js';
 
 const MIB = 2 ** 20;
-const ext4 = { type: 0xef53, bsize: 4096, blocks: 2_000_000, bfree: 88_320, bavail: 0 };
-const virtiofs = { type: 0x65735546, bsize: MIB, blocks: 2_000_000, bfree: 2560, bavail: 2560 };
+const ext4 = { frsize: 4096, blocks: 2_000_000, bfree: 88_320, bavail: 0 };
+const virtiofs = { bsize: MIB, frsize: 4096, blocks: 2_000_000, bfree: 2560, bavail: 2560 };
 
 it('the reserve counts for a process that may use it, without what ext4 keeps for itself', () => {
   expect(usableBytes(ext4, true)).toBe(329 * MIB);
@@ -12,9 +12,9 @@ it('the reserve counts for a process that may use it, without what ext4 keeps fo
   expect(usableBytes({ ...ext4, bfree: 256, bavail: 256 }, true)).toBe(MIB);
 });
 
-it('blocks have the size of a fragment; where that is unknown and may be another, no limit is known', () => {
-  expect(usableBytes({ ...virtiofs, frsize: 4096 }, false)).toBe(10 * MIB);
-  expect(usableBytes(virtiofs, false)).toBe(Number.POSITIVE_INFINITY);
+it('blocks have the size of a fragment; without a size, no limit is known', () => {
+  expect(usableBytes(virtiofs, false)).toBe(10 * MIB);
+  expect(usableBytes({ ...virtiofs, frsize: 0 }, false)).toBe(Number.POSITIVE_INFINITY);
   expect(usableBytes({ ...ext4, blocks: 0 }, false)).toBe(Number.POSITIVE_INFINITY);
 });
 

@@ -1,14 +1,5 @@
+import type { StatsFs } from 'node:fs';
 import { readFile, stat, statfs } from 'node:fs/promises';
-
-/** The result of `statfs`. Only newer versions of Node pass `frsize` on. */
-export interface FileSystemStatistics {
-  readonly type: number;
-  readonly bsize: number;
-  readonly frsize?: number;
-  readonly blocks: number;
-  readonly bfree: number;
-  readonly bavail: number;
-}
 
 /** What Linux says in `/proc/self` about the process; empty if a file cannot be read. */
 export interface ProcessFiles {
@@ -17,8 +8,7 @@ export interface ProcessFiles {
   readonly mountinfo: string;
 }
 
-/** Linux's numbers of file systems. virtiofs has that of FUSE. */
-const FUSE = 0x65735546;
+/** Linux's numbers of file systems. */
 const EXT4 = 0xef53;
 const F2FS = 0xf2f52010;
 const OVERLAY = 0x794c7630;
@@ -47,12 +37,14 @@ export async function availableBytes(directory: string): Promise<number> {
 }
 
 /** Infinite if that cannot be told, because too low a number makes a member refuse writes that would succeed. */
-export function usableBytes(statistics: FileSystemStatistics, hasReserve: boolean): number {
-  const { type, bsize, frsize, blocks, bfree, bavail } = statistics;
-  // Blocks are counted in units of `frsize`. With FUSE, `bsize` is only the preferred size of a write.
-  const blockBytes = frsize || (type === FUSE ? undefined : bsize);
+export function usableBytes(
+  statistics: Pick<StatsFs, 'frsize' | 'blocks' | 'bfree' | 'bavail'>,
+  hasReserve: boolean,
+): number {
+  // With FUSE, `bsize` is only the preferred size of a write.
+  const { frsize: blockBytes, blocks, bfree, bavail } = statistics;
   // Some virtual file systems report no size.
-  if (blocks === 0 || blockBytes === undefined) return Number.POSITIVE_INFINITY;
+  if (blocks === 0 || blockBytes === 0) return Number.POSITIVE_INFINITY;
   const withReserve = bfree - Math.min(Math.ceil(blocks / 50), MAX_INTERNAL_BLOCKS);
   return (hasReserve ? Math.max(bavail, withReserve) : bavail) * blockBytes;
 }

@@ -30,7 +30,7 @@ import { checkInstalls } from './installs.js';
 import { ResultTable } from './table.js';
 
 /** The oldest and the newest release. */
-const NODE_VERSIONS = ['26.0.0', '26'];
+const NODE_VERSIONS = ['26.15.0', '26'];
 const compilers = ['oldest', 'newest'] as const;
 
 const examples = [...publishedLibraries(), 'server'].map(readQuickStart);

@@ -40,7 +40,7 @@ describe.each(readdirSync(folder))('%s', (name) => {
       description: expect.stringMatching(/\.$/),
       keywords: expect.arrayContaining([expect.any(String)]),
       license: 'Apache-2.0',
-      engines: { node: '>=26' },
+      engines: { node: '>=26.15' },
     });
   });
 });

@@ -4,11 +4,11 @@ import { findNodeLicense } from '../executable/licenses.js';
 import { FUSE } from '../executable/write-executable.js';
 import { librariesOf } from './libraries.js';
 
-const MIN_NODE_MAJOR = 26;
+const OLDEST_NODE = '26.15';
 /** The programs that pack the files, with their Debian packages. */
 const PACKERS = { tar: 'tar', gzip: 'gzip', 'dpkg-deb': 'dpkg', readelf: 'binutils', sha256sum: 'coreutils' };
 
-export const NEEDED_NODE: string = `The release files contain Node. They need an official build of Node ${MIN_NODE_MAJOR} or newer, with its licence file.`;
+export const NEEDED_NODE: string = `The release files contain Node. They need an official build of Node ${OLDEST_NODE} or newer, with its licence file.`;
 
 /** @throws Error with the remedy if the release files cannot be built on this machine, with this Node binary in them */
 export function checkRequirements(node: string): void {
@@ -27,7 +27,7 @@ Unpack the Linux archive from nodejs.org, and name its bin/node with --node.
 Or get a copy that a third party publishes on npm:
 
   mkdir -p dist/node
-  tar -xzf "dist/node/$(npm pack --loglevel=error --pack-destination dist/node node-linux-${process.arch}@${MIN_NODE_MAJOR})" -C dist/node
+  tar -xzf "dist/node/$(npm pack --loglevel=error --pack-destination dist/node node-linux-${process.arch}@${Number.parseInt(OLDEST_NODE, 10)})" -C dist/node
   npm run tool -- release:package --build --node dist/node/package/bin/node`);
 }
 
@@ -35,9 +35,9 @@ function problemOf(path: string): string | undefined {
   if (!existsSync(path)) return 'does not exist';
   const node = realpathSync(path);
   const { stdout } = spawnSync(node, ['--version'], { encoding: 'utf8', env: {} });
-  const [, major] = /^v(\d+)\./.exec(stdout ?? '') ?? [];
-  if (major === undefined) return 'is not a Node binary that runs on this machine';
-  if (Number(major) < MIN_NODE_MAJOR) return `is Node ${major}`;
+  const [, version] = /^v(\d+\.\d+)\./.exec(stdout ?? '') ?? [];
+  if (version === undefined) return 'is not a Node binary that runs on this machine';
+  if (version.localeCompare(OLDEST_NODE, 'en', { numeric: true }) < 0) return `is Node ${version}`;
   if (findNodeLicense(node) === undefined) return "was installed without Node's licence file";
   if (!readFileSync(node).includes(FUSE)) return 'is a wrapper, or a build that cannot contain a program';
   try {

@@ -32,7 +32,7 @@ describe.skipIf(process.platform !== 'linux' || !canPack)('the build of the rele
     expect(() => checkRequirements(folder)).toThrow('is not a Node binary');
     writeNode('v24.0.0');
     expect(check).toThrow('is Node 24');
-    writeNode('v26.0.0');
+    writeNode('v26.15.0');
     expect(check).toThrow('licence file');
     writeFileSync(join(folder, 'LICENSE'), 'Copyright Node.js contributors');
     expect(check).toThrow('cannot contain a program');
@@ -46,11 +46,11 @@ describe.skipIf(process.platform !== 'linux' || !canPack)('the build of the rele
   });
 
   it('refuses a Node without its licence before it builds, and accepts the one that its remedy gets', () => {
-    writeNode('v26.0.0');
+    writeNode('v26.15.0');
     const args = ['tools/build/src/distribution/main.ts', '--node', node, '--executables', join(folder, 'built')];
     const { status, stdout, stderr } = spawnSync('node_modules/.bin/tsx', args, { cwd: root, encoding: 'utf8' });
     expect([status, existsSync(join(folder, 'built'))]).toEqual([1, false]);
-    expect(stdout).toMatch(/^.*Node 26 or newer.*\n$/);
+    expect(stdout).toMatch(/^.*Node 26.15 or newer.*\n$/);
     expect(stderr).toContain('licence file');
 
     const commands = stderr.match(/(?<=^ {2}).+/gm)!;

@@ -46,7 +46,7 @@ export class Report {
   /** A CA is listed once, where it is first seen. */
   listAuthority(where: string, title: string, untilMs: number): void {
     const key = `${title} ${untilMs}`;
-    if (!this.#expiries.has(key)) this.#expiries.set(key, { where, certificate: `CA ${title}`, untilMs });
+    this.#expiries.getOrInsert(key, { where, certificate: `CA ${title}`, untilMs });
   }
 
   /** Equal findings are printed once, with all their places. */

@@ -186,7 +186,7 @@ async function lookBack(snapshot: Extent, { at }: FullSnapshot, revision: number
     for (const version of versions) attached.add(kv.KeyValue.decode(version).lease);
   }
   attached.delete(0n);
-  for (const id of attached) leases.set(id, leases.get(id) ?? DEFAULT_TTL_SECONDS);
+  for (const id of attached) leases.getOrInsert(id, DEFAULT_TTL_SECONDS);
   const notes = [`Users, roles, leases and alarms are as of ${formatTime(at.timeMs)}`];
   if (attached.size > 0) notes.push(describeUncertain([...attached], leases));
   const tables = new Map([['lease', sorted([...leases].map(leaseRow))]]);

@@ -29,10 +29,7 @@ export class ProxyAgent extends Agent {
   /** @throws BackupError `REFUSED` for a proxy that is no URL of HTTP */
   override connect(_: ClientRequest, { secureEndpoint: isTls, host = '', port }: AgentConnectOpts): HttpAgent {
     const proxy = proxyOf(isTls ? 'https' : 'http', host.toLowerCase(), port);
-    const key = `${isTls} ${proxy}`;
-    const agent = this.#agents.get(key) ?? this.#create(isTls, proxy);
-    this.#agents.set(key, agent);
-    return agent;
+    return this.#agents.getOrInsertComputed(`${isTls} ${proxy}`, () => this.#create(isTls, proxy));
   }
 
   #create(isTls: boolean, proxy: string | undefined): HttpAgent {

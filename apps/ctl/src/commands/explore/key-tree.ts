@@ -6,8 +6,7 @@ export class KeyTree {
     let branch = this.#root;
     branch.count++;
     for (const name of key.match(/[^/]*\/|[^/]+$/g) ?? []) {
-      let next = branch.branches.get(name);
-      if (next === undefined) branch.branches.set(name, (next = { count: 0, branches: new Map() }));
+      const next: Branch = branch.branches.getOrInsertComputed(name, () => ({ count: 0, branches: new Map() }));
       next.count++;
       branch = next;
     }

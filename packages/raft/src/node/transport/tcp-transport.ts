@@ -230,9 +230,7 @@ export class TcpTransport implements Transport {
       const writer = new ByteWriter();
       writeMessage(writer, message);
       const bytes = frame(writer.finish());
-      const batch = frames.get(message.to);
-      if (batch === undefined) frames.set(message.to, [bytes]);
-      else batch.push(bytes);
+      frames.getOrInsert(message.to, []).push(bytes);
     }
     for (const [id, batch] of frames) {
       if (this.#links.get(id)?.send(batch) !== true) this.#receiver?.reportUnreachable(id);

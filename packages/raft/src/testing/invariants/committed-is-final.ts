@@ -12,9 +12,8 @@ export class CommittedIsFinal implements Invariant {
       for (let index = member.first; index <= member.commit; index++) {
         const term = member.termAt(index);
         if (term === undefined || this.#terms.get(index) === term) continue;
-        const before = this.#terms.get(index) ?? term;
+        const before = this.#terms.getOrInsert(index, term);
         assert(before === term, `entry ${index} was committed with term ${before}, at ${member.id} with term ${term}`);
-        this.#terms.set(index, term);
       }
     }
   }

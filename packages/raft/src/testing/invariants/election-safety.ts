@@ -10,9 +10,8 @@ export class ElectionSafety implements Invariant {
   check(members: readonly MemberView[]): void {
     for (const { id, term, role } of members) {
       if (role !== 'leader') continue;
-      const other = this.#leaders.get(term) ?? id;
+      const other = this.#leaders.getOrInsert(term, id);
       assert(other === id, `${other} and ${id} both lead in term ${term}`);
-      this.#leaders.set(term, id);
     }
   }
 }

@@ -13,8 +13,7 @@ export class StateMachineSafety implements Invariant {
 
   /** Can be called after every single entry. */
   see(id: bigint, applied: LogIndex, digest: number): void {
-    const other = this.#digests.get(applied) ?? digest;
+    const other = this.#digests.getOrInsert(applied, digest);
     assert(other === digest, `the state of ${id} at index ${applied} differs from that of other members`);
-    this.#digests.set(applied, digest);
   }
 }

@@ -73,7 +73,7 @@ export class ClientPages {
     const entry = kontiki.Client.create({ ID, address, user, userAgent, sinceMs, proxy, closed: connections === 0 });
     this.#page.set(client, entry);
     this.#bytes += ROW_BYTES;
-    if (!this.#found.has(client)) this.#found.set(client, { watches: 0, leases: 0 });
+    this.#found.getOrInsert(client, { watches: 0, leases: 0 });
     return entry;
   }
 }

@@ -118,9 +118,7 @@ export class ClientTable {
 
   #proxyOf(connection: Client): Client {
     const created = { ...connection, address: connection.address.replace(/:\d+$/, ''), user: '', isProxy: true };
-    const proxy = this.#proxies.get(proxyKey(created)) ?? created;
-    this.#proxies.set(proxyKey(proxy), proxy);
-    return proxy;
+    return this.#proxies.getOrInsert(proxyKey(created), created);
   }
 
   #join(client: Client): Client {
