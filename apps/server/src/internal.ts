@@ -18,7 +18,7 @@ export {
 export type { ServerOptions } from './config/options.js';
 export { parseCommandLine } from './config/parse.js';
 export { parseRequests } from './gateway/parse-requests.js';
-export type { MemberLimits, MemberPorts, PeerOptions, PeerTransportPort } from './member/dependencies.js';
+export type { MemberLimits, MemberPorts, PeerOptions, PeerTransportPort } from './member/context/dependencies.js';
 export type { LocalMember } from './member/local-member.js';
 export { createMetrics } from './observability/metrics.js';
 export { PeerClient } from './peers/peer-client.js';

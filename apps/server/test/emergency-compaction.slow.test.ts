@@ -1,7 +1,7 @@
 import { MvccStore } from '@kontiki/mvcc';
 import { ok } from '@kontiki-tools/harness';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { processMemory } from '../src/member/process-memory.js';
+import { processMemory } from '../src/member/system/process-memory.js';
 import { InProcess } from './in-process.js';
 
 const FLAG = '--emergency-compaction-retention';

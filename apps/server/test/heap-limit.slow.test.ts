@@ -3,7 +3,7 @@ import { closeSync, openSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { Client, ok, ServerProcess } from '@kontiki-tools/harness';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { availableMemoryBytes, heapLimitBytes } from '../src/member/process-memory.js';
+import { availableMemoryBytes, heapLimitBytes } from '../src/member/system/process-memory.js';
 
 describe.runIf(process.platform === 'linux' && heapLimitBytes() < availableMemoryBytes())('kontikid', () => {
   const PROGRAM = fileURLToPath(new URL('../bin/kontikid.js', import.meta.url));

@@ -5,7 +5,7 @@ import { toJson } from '@kontiki/proto/json';
 import { type Client, ok } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { WebSocket } from 'ws';
-import { processMemory } from '../src/member/process-memory.js';
+import { processMemory } from '../src/member/system/process-memory.js';
 import { InProcess } from './in-process.js';
 
 /** Together more than the 32 MiB that all responses of the smallest budget may take. */

@@ -2,7 +2,7 @@ import { NO_FEATURES } from '@kontiki/rafthttp';
 import { MemoryFileSystem } from '@kontiki/std/testing';
 import { OPTIONS, open as openMember, time } from '@kontiki-tools/sim';
 import { expect, it } from 'vitest';
-import type { PeerTransportPort } from '../src/member/dependencies.js';
+import type { PeerTransportPort } from '../src/member/context/dependencies.js';
 import type { LocalMember } from '../src/member/local-member.js';
 
 function transport(stop: () => Promise<void> = async () => {}): PeerTransportPort {

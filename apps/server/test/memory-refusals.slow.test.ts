@@ -3,7 +3,7 @@ import { MvccStore } from '@kontiki/mvcc';
 import { errors, rpc } from '@kontiki/proto';
 import { type Client, ok } from '@kontiki-tools/harness';
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
-import { processMemory } from '../src/member/process-memory.js';
+import { processMemory } from '../src/member/system/process-memory.js';
 import { ADMISSION, type MemoryState } from '../src/memory/states.js';
 import { InProcess } from './in-process.js';
 

@@ -7,7 +7,7 @@ import { systemClock as clock } from '@kontiki/std/node';
 import { ok } from '@kontiki-tools/harness';
 import { SimulatedCluster } from '@kontiki-tools/sim';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
-import * as room from '../src/member/make-room.js';
+import * as room from '../src/member/context/make-room.js';
 import { isMemberBlocked } from '../src/server/blocked-member.js';
 import { InProcess } from './in-process.js';
 

@@ -9,5 +9,5 @@ export { readStream, type StreamRead } from './calls/read-stream.js';
 export { endpointOf, serverNameOf, socketAddressOf } from './endpoints/endpoint.js';
 export { keepAlive } from './lease/keep-alive.js';
 export { createClientWithSetting } from './private-setting.js';
-export { waitForMutex } from './recipes/etcd-mutex.js';
+export { waitForMutex } from './recipes/locks/etcd-mutex.js';
 export { watchResponses } from './watch/responses.js';

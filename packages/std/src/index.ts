@@ -5,19 +5,8 @@
  * @packageDocumentation
  */
 
-export { addAbortListener, removeAbortListener, untilAborted } from './abort-listeners.js';
 export { failAtExit } from './adapters/fail-at-exit.js';
 export { warnOnce } from './adapters/warn-once.js';
-export {
-  ArgumentChecker,
-  findUnknownOption,
-  namesOf,
-  type OptionNames,
-  type OptionTable,
-  type Remedy,
-} from './argument-checker.js';
-export { AssertionError, assert, unreachable } from './assert.js';
-export type { AsyncClosable } from './async-dispose.js';
 export {
   checkBytes,
   compare,
@@ -33,27 +22,34 @@ export {
   toLatin1,
   viewOf,
   writeUint32,
-} from './bytes.js';
-export { checkOptionNames, checkOptions } from './check-options.js';
-export type { Clock, Timer } from './clock.js';
-export { crc32c } from './crc32c.js';
-export { Deferred } from './deferred.js';
-export { durationProblem, formatDuration, parseDuration } from './duration.js';
-export { editDistance } from './edit-distance.js';
-export { FairQueue } from './fair-queue.js';
+} from './bytes/bytes.js';
+export { crc32c } from './bytes/crc32c.js';
+export { allocateWithMargins, withMargins } from './bytes/margins.js';
 export {
-  type DirectoryLock,
-  DirectoryLockedError,
-  type File,
-  type FileSystem,
-  type FileTimes,
-  isNoSpace,
-  type OpenFileOptions,
-} from './file-system.js';
-export { findMisspelt } from './find-misspelt.js';
-export { guardCallbacks } from './guard-callbacks.js';
-export { Heap } from './heap.js';
-export { IntervalTree } from './interval-tree.js';
+  bigVarintSize,
+  int64Of,
+  MAX_VARINT_BYTES,
+  uint64Of,
+  VARINT_OVERFLOW,
+  VARINT_TRUNCATED,
+  VarintReader,
+  varint64Size,
+  varintSize,
+  writeBigVarint,
+  writeVarint,
+  writeVarint64,
+} from './bytes/varint.js';
+export {
+  ArgumentChecker,
+  findUnknownOption,
+  namesOf,
+  type OptionNames,
+  type OptionTable,
+  type Remedy,
+} from './checks/argument-checker.js';
+export { AssertionError, assert, unreachable } from './checks/assert.js';
+export { checkOptionNames, checkOptions } from './checks/check-options.js';
+export { guardCallbacks } from './checks/guard-callbacks.js';
 export {
   AMOUNT,
   BYTES,
@@ -78,37 +74,41 @@ export {
   SIGNAL,
   secret,
   TEXT,
-} from './kinds.js';
-export { LargeMap, LargeSet } from './large-map.js';
-export { type LogFields, type Logger, noopLogger } from './logger.js';
-export { allocateWithMargins, withMargins } from './margins.js';
-export { messageOf } from './message-of.js';
-export { type Counter, type Gauge, type Histogram, noopCounter, noopGauge, noopHistogram } from './metrics.js';
-export { PagedArray } from './paged-array.js';
-export { PagedColumn } from './paged-column.js';
-export { type Random, SeededRandom } from './random.js';
-export { RangeRows, type RowRange } from './range-rows.js';
-export { replaceFile } from './replace-file.js';
-export { type Backoff, backoffMs, pause, type RetryOptions, retry } from './retry.js';
-export { type Permit, type PermitOptions, Semaphore } from './semaphore.js';
-export { type Synchronous, synchronous } from './synchronous.js';
-export { growColumn, INITIAL_LENGTH, NO_ROW } from './typed-columns.js';
-export { describeValue, hasTag, isBytes, isObject } from './value-types.js';
+} from './checks/kinds.js';
+export { type Synchronous, synchronous } from './checks/synchronous.js';
+export { describeValue, hasTag, isBytes, isObject } from './checks/value-types.js';
+export { withDefaults } from './checks/with-defaults.js';
+export { FairQueue } from './collections/fair-queue.js';
+export { Heap } from './collections/heap.js';
+export { IntervalTree } from './collections/interval-tree.js';
+export { LargeMap, LargeSet } from './collections/large-map.js';
+export { PagedArray } from './collections/paged-array.js';
+export { PagedColumn } from './collections/paged-column.js';
+export { RangeRows, type RowRange } from './collections/range-rows.js';
+export { growColumn, INITIAL_LENGTH, NO_ROW } from './collections/typed-columns.js';
+export { type TreeLevel, walkTree } from './collections/walk-tree.js';
+export { addAbortListener, removeAbortListener, untilAborted } from './concurrency/abort-listeners.js';
+export type { AsyncClosable } from './concurrency/async-dispose.js';
+export { Deferred } from './concurrency/deferred.js';
+export { type Backoff, backoffMs, pause, type RetryOptions, retry } from './concurrency/retry.js';
+export { type Permit, type PermitOptions, Semaphore } from './concurrency/semaphore.js';
+export { Watermark } from './concurrency/watermark.js';
+export { replaceFile } from './files/replace-file.js';
+export { lockForWriter } from './files/writer-lock.js';
+export type { Clock, Timer } from './ports/clock.js';
 export {
-  bigVarintSize,
-  int64Of,
-  MAX_VARINT_BYTES,
-  uint64Of,
-  VARINT_OVERFLOW,
-  VARINT_TRUNCATED,
-  VarintReader,
-  varint64Size,
-  varintSize,
-  writeBigVarint,
-  writeVarint,
-  writeVarint64,
-} from './varint.js';
-export { type TreeLevel, walkTree } from './walk-tree.js';
-export { Watermark } from './watermark.js';
-export { withDefaults } from './with-defaults.js';
-export { lockForWriter } from './writer-lock.js';
+  type DirectoryLock,
+  DirectoryLockedError,
+  type File,
+  type FileSystem,
+  type FileTimes,
+  isNoSpace,
+  type OpenFileOptions,
+} from './ports/file-system.js';
+export { type LogFields, type Logger, noopLogger } from './ports/logger.js';
+export { type Counter, type Gauge, type Histogram, noopCounter, noopGauge, noopHistogram } from './ports/metrics.js';
+export { type Random, SeededRandom } from './ports/random.js';
+export { durationProblem, formatDuration, parseDuration } from './text/duration.js';
+export { editDistance } from './text/edit-distance.js';
+export { findMisspelt } from './text/find-misspelt.js';
+export { messageOf } from './text/message-of.js';

@@ -3,6 +3,7 @@
  *
  * @packageDocumentation
  */
-export { decodeFile, EncodingError, encodingOf } from './decode-file.js';
-export { SyncingSink } from './syncing-sink.js';
+
+export { SyncingSink } from './files/syncing-sink.js';
 export { cutOff, failNth, flipBit, scramble, zero } from './testing/corrupt.js';
+export { decodeFile, EncodingError, encodingOf } from './text/decode-file.js';

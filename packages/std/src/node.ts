@@ -16,4 +16,4 @@ export { systemClock } from './adapters/system-clock.js';
 export { systemRandom } from './adapters/system-random.js';
 export { systemResolver } from './adapters/system-resolver.js';
 export { explainTlsRefusal } from './adapters/tls-refusal.js';
-export { HostResolver } from './host-resolver.js';
+export { HostResolver } from './concurrency/host-resolver.js';

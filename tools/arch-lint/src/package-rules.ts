@@ -142,12 +142,12 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       ...['observability/metrics.ts', 'observability/events.ts'],
       // The adapters of `MemberPorts`.
       ...[
-        'member/system-ports.ts',
-        'member/process-memory.ts',
-        'member/tmpfs-usage.ts',
-        'member/peer-network.ts',
-        'member/preload.ts',
-        'member/token-keys.ts',
+        'member/system/system-ports.ts',
+        'member/system/process-memory.ts',
+        'member/system/tmpfs-usage.ts',
+        'member/system/peer-network.ts',
+        'member/system/preload.ts',
+        'member/system/token-keys.ts',
         'peers/peer-http-client.ts',
         'storage/identify-path.ts',
       ],

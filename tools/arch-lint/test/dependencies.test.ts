@@ -17,7 +17,7 @@ const base = {
   'packages/sim/src/uses.ts': "import '@kontiki/std';",
   'packages/mvcc/src/uses.ts': "import '@kontiki/std';",
   'packages/mvcc/src/adapters/uses.ts': "import type { AbstractLevel } from 'abstract-level';",
-  'apps/server/src/member/preload.ts': "import '@kontiki/raft'; import '@kontiki/wal';",
+  'apps/server/src/member/system/preload.ts': "import '@kontiki/raft'; import '@kontiki/wal';",
   'packages/daemon/src/settings/uses.ts': "import 'yaml';",
   'packages/daemon/package.json': manifest('@kontiki/daemon', 'yaml'),
   'packages/sim/package.json': manifest('@kontiki/sim', '@kontiki/std'),

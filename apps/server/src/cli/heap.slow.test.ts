@@ -91,7 +91,7 @@ it('a full collection follows the start, and each request for one', async () => 
   const program = `
     import { constants, PerformanceObserver } from 'node:perf_hooks';
     import { setTimeout as delay } from 'node:timers/promises';
-    import { processMemory } from ${JSON.stringify(new URL('../member/process-memory.ts', import.meta.url).href)};
+    import { processMemory } from ${JSON.stringify(new URL('../member/system/process-memory.ts', import.meta.url).href)};
     ${IMPORT}
     let [collections, followed] = [0, 0];
     new PerformanceObserver((list) => {
@@ -115,7 +115,7 @@ it('optimized code outlives collections that find no object of its class', async
   const program = (setUp: string): string => `
     import { constants } from 'node:perf_hooks';
     import { setTimeout as delay } from 'node:timers/promises';
-    import { beginCollection } from ${JSON.stringify(new URL('../member/process-memory.ts', import.meta.url).href)};
+    import { beginCollection } from ${JSON.stringify(new URL('../member/system/process-memory.ts', import.meta.url).href)};
     ${IMPORT}
     ${setUp};
     globalThis.Call = class { constructor(id) { this.id = id; } };

@@ -11,7 +11,7 @@ import {
   nodeOptions,
   processMemory,
   reportedHotCacheBytes,
-} from '../member/process-memory.js';
+} from '../member/system/process-memory.js';
 import { sharesOf } from '../memory/shares.js';
 
 /** The young generation stays so small unless it is collected more often than {@link BUSY_COLLECTIONS} times in {@link BUSY_MS}. */

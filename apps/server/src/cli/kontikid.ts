@@ -10,7 +10,7 @@ import { auditCommand } from '../audit/command.js';
 import { configFileHint } from '../config/ignored-settings.js';
 import type { ServerOptions } from '../config/options.js';
 import { findConfigFile, parseCommandLine } from '../config/parse.js';
-import { availableMemoryBytes } from '../member/process-memory.js';
+import { availableMemoryBytes } from '../member/system/process-memory.js';
 import { kontikictlCommand } from '../observability/kontikictl-command.js';
 import { RecordingLogger } from '../observability/recording-logger.js';
 import { Server } from '../server/server.js';

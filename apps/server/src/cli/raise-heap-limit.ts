@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
-import { availableMemoryBytes, heapLimitBytes, nodeOptions } from '../member/process-memory.js';
+import { availableMemoryBytes, heapLimitBytes, nodeOptions } from '../member/system/process-memory.js';
 
 const O_CLOEXEC = 0o2000000;
 

@@ -3,7 +3,7 @@ import { createDialer } from '@kontiki/rafthttp';
 import type { Logger } from '@kontiki/std';
 import { systemClock } from '@kontiki/std/node';
 import type { ServerOptions } from '../config/options.js';
-import { readInitialRootPassword } from '../member/initial-root.js';
+import { readInitialRootPassword } from '../member/system/initial-root.js';
 import { PeerHttpClient } from '../peers/peer-http-client.js';
 import { openServerTls, type ServerTls } from '../server/server-tls.js';
 import { ApiServer } from './api-server.js';

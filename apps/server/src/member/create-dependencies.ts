@@ -10,7 +10,7 @@ import { isMissing } from '../storage/file-loss.js';
 import { LiveFiles } from '../storage/live-files.js';
 import { streamSnapshot } from '../storage/snapshot-stream.js';
 import { SpaceWaitingFiles } from '../storage/space-waiting-files.js';
-import type { MemberDependencies, MemberPorts } from './dependencies.js';
+import type { MemberDependencies, MemberPorts } from './context/dependencies.js';
 import { createMemberMetrics } from './metrics-wiring.js';
 
 interface ProcessParts {

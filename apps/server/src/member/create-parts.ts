@@ -20,10 +20,10 @@ import type { MemoryGuard } from '../memory/memory-guard.js';
 import { acquireIdentity } from '../recovery/acquire-identity.js';
 import { rejoinReadiness } from '../recovery/removal.js';
 import type { MemberSnapshots } from '../storage/snapshots.js';
-import type { MemberTables } from './load-tables.js';
-import type { MemberStorage } from './open-storage.js';
-import type { StartContext } from './start-context.js';
-import type { StartedRaft } from './start-raft.js';
+import type { StartContext } from './context/start-context.js';
+import type { MemberTables } from './files/load-tables.js';
+import type { MemberStorage } from './files/open-storage.js';
+import type { StartedRaft } from './raft/start-raft.js';
 
 /** How long a response about a lease waits until all committed entries are applied. */
 const APPLY_TIMEOUT_MS = 1000;

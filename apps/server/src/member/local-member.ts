@@ -16,19 +16,19 @@ import { Trouble } from '../observability/trouble.js';
 import type { OwnDirectory } from '../recovery/own-directory.js';
 import { checkNotStopped, recordRefusal } from '../recovery/refusal.js';
 import { corruptionIn } from '../storage/corruption.js';
-import { keepCorruptionMark } from './corruption-mark.js';
+import type { MemberDependencies } from './context/dependencies.js';
+import type { StartContext } from './context/start-context.js';
 import { createParts } from './create-parts.js';
-import type { MemberDependencies } from './dependencies.js';
-import { finishForce } from './finish-force.js';
-import { createSnapshots } from './install-snapshots.js';
-import { loadTables } from './load-tables.js';
-import { watchLiveFiles } from './lost-files.js';
-import { openMemberStorage } from './open-storage.js';
+import { keepCorruptionMark } from './files/corruption-mark.js';
+import { loadTables } from './files/load-tables.js';
+import { openMemberStorage } from './files/open-storage.js';
+import { finishForce } from './raft/finish-force.js';
+import { createSnapshots } from './raft/install-snapshots.js';
+import { watchLiveFiles } from './raft/lost-files.js';
+import { startRaft } from './raft/start-raft.js';
 import { withSharedTicks } from './shared-ticks.js';
 import { startAutopilot } from './start-autopilot.js';
-import type { StartContext } from './start-context.js';
 import { startLeaderTasks } from './start-leader-tasks.js';
-import { startRaft } from './start-raft.js';
 
 /** How long a member that has lost its lock may look for the cause before it stops. */
 const LOST_LOCK_CHECK_MS = 100;

@@ -15,7 +15,7 @@ import { countKeys } from '../observability/key-count.js';
 import type { ServerMetrics } from '../observability/server-metrics.js';
 import { TROUBLE_KINDS } from '../observability/trouble.js';
 import type { RpcMetrics } from '../rpc/diagnostics/metrics.js';
-import type { MemberMetrics } from './dependencies.js';
+import type { MemberMetrics } from './context/dependencies.js';
 import type { LocalMember } from './local-member.js';
 
 const MS = 1000;

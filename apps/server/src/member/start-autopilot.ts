@@ -3,8 +3,8 @@ import { Autopilot } from '../autopilot/autopilot.js';
 import type { Patience } from '../autopilot/facts.js';
 import type { AutopilotParts } from '../autopilot/gatherer.js';
 import { SpaceMonitor } from '../maintenance/space-monitor.js';
-import type { MemberDependencies } from './dependencies.js';
-import type { StartContext } from './start-context.js';
+import type { MemberDependencies } from './context/dependencies.js';
+import type { StartContext } from './context/start-context.js';
 
 type Parts = Omit<AutopilotParts, keyof MemberDependencies | 'disk' | 'settings'>;
 

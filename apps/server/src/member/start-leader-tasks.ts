@@ -14,7 +14,7 @@ import {
   type VersionMonitorOptions,
 } from '../membership/cluster-version-monitor.js';
 import { MemberVersions } from '../membership/member-versions.js';
-import type { StartContext } from './start-context.js';
+import type { StartContext } from './context/start-context.js';
 
 /** Timeouts of requests for the version of another member, and for the hash of its data. */
 const VERSION_TIMEOUT_MS = 2000;

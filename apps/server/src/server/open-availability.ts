@@ -3,7 +3,7 @@ import { NO_NODE } from '@kontiki/raft';
 import { Availability } from '../availability/availability.js';
 import type { ClientGate } from '../availability/client-gate.js';
 import { CHECK_INTERVAL_MS, LagMonitor, type VoterProgress } from '../availability/lag-monitor.js';
-import type { MemberPorts } from '../member/dependencies.js';
+import type { MemberPorts } from '../member/context/dependencies.js';
 import type { LocalMember } from '../member/local-member.js';
 import type { StartContext } from './start-context.js';
 

@@ -1,7 +1,7 @@
 import type { Timer } from '@kontiki/std';
 import { type ClientGate, type GateFacts, needsEvidence } from '../availability/client-gate.js';
 import { ServiceEvidence } from '../availability/service-evidence.js';
-import type { MemberPorts } from '../member/dependencies.js';
+import type { MemberPorts } from '../member/context/dependencies.js';
 import type { LocalMember } from '../member/local-member.js';
 import type { StartContext } from './start-context.js';
 

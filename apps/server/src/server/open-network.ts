@@ -2,7 +2,7 @@ import { createPageGuard, type HttpHandler } from '@kontiki/daemon/http';
 import { restrictDataDirectory } from '@kontiki/datadir';
 import { createDialer } from '@kontiki/rafthttp';
 import { systemClock } from '@kontiki/std/node';
-import { PeerNetwork } from '../member/peer-network.js';
+import { PeerNetwork } from '../member/system/peer-network.js';
 import { Frontends } from './frontends.js';
 import { warnOfReadableKeys } from './readable-keys.js';
 import { openListeners, type ServerListeners } from './server-listeners.js';

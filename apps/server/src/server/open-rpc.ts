@@ -6,7 +6,7 @@ import { clientLimitsOf, limitTrailersOf } from '../config/client-limits.js';
 import type { ServerOptions } from '../config/options.js';
 import type { EventLoop } from '../consensus/event-loop.js';
 import type { CallLogs } from '../console/logs.js';
-import type { MemberPorts } from '../member/dependencies.js';
+import type { MemberPorts } from '../member/context/dependencies.js';
 import type { LocalMember } from '../member/local-member.js';
 import { rpcMetrics } from '../member/metrics-wiring.js';
 import { EventPacer } from '../memory/event-pacer.js';

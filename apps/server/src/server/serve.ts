@@ -15,7 +15,7 @@ import { limitsHandler } from '../http/limits.js';
 import { metricsHandler } from '../http/metrics.js';
 import { isAdministrator } from '../http/report-access.js';
 import { clientRoutes } from '../http/routes.js';
-import type { PreloadedModules } from '../member/preload.js';
+import type { PreloadedModules } from '../member/system/preload.js';
 import { sharesOf } from '../memory/shares.js';
 import { collectCertificates } from '../observability/certificate-metrics.js';
 import { logServing } from '../observability/events.js';

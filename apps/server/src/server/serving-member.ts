@@ -8,11 +8,11 @@ import { CLUSTER_WAIT_MS, ClientGate, GATE_STATES } from '../availability/client
 import { EventLoop } from '../consensus/event-loop.js';
 import { createEndpointDependencies } from '../http/member-endpoints.js';
 import { type EndpointDependencies, metricsRoutes, peerRoutes } from '../http/routes.js';
+import type { MemberPorts } from '../member/context/dependencies.js';
 import { createMemberDependencies } from '../member/create-dependencies.js';
-import type { MemberPorts } from '../member/dependencies.js';
-import { ensureAuthEnabled } from '../member/initial-root.js';
 import { type LocalMember, openLocalMember } from '../member/local-member.js';
 import { recordOptionMetrics, registerMemberGauges } from '../member/metrics-wiring.js';
+import { ensureAuthEnabled } from '../member/system/initial-root.js';
 import type { MemberParts } from '../member-parts.js';
 import { hasOtherPeerUrls, warnOfContradictions } from '../membership/check-settings.js';
 import { publishMember, republishLostAttributes } from '../membership/publish-member.js';

@@ -4,7 +4,14 @@
  * @packageDocumentation
  */
 
-export { type Barrier, type BarrierParticipant, barrier, type DoubleBarrierOptions, doubleBarrier } from './barrier.js';
+export {
+  type Barrier,
+  type BarrierParticipant,
+  barrier,
+  type DoubleBarrierOptions,
+  doubleBarrier,
+} from './barriers/barrier.js';
+export type { WaitOptions } from './base/wait-limit.js';
 export {
   type Configuration,
   type ConfigurationOptions,
@@ -12,28 +19,27 @@ export {
   type Setting,
   type Settings,
   type Values,
-} from './configuration.js';
-export { type Counter, counter } from './counter.js';
-export { discover } from './discover.js';
-export { type Election, election, type Leadership } from './election.js';
+} from './configuration/configuration.js';
+export { type Counter, counter } from './counters/counter.js';
+export { type RateLimit, type RateLimiter, rateLimiter } from './counters/rate-limiter.js';
+export { type Isolation, type StmOptions, stm, type Tx } from './counters/stm.js';
+export { discover } from './discovery/discover.js';
 export {
   type GrpcResolver,
   type GrpcResolverConstructor,
   type GrpcResolverListener,
   grpcResolver,
-} from './grpc-resolver.js';
-export type { HeldKey } from './held-key.js';
-export type { Instance } from './instance.js';
-export { type Lock, lock, withLock } from './lock.js';
-export { type PutElementOptions, type Queue, queue } from './queue.js';
-export type { QueueItem } from './queue-item.js';
-export type { AcquireOptions } from './queued-key.js';
-export { type RateLimit, type RateLimiter, rateLimiter } from './rate-limiter.js';
-export { type RegisterOptions, type Registration, register } from './registry.js';
-export { readLock, writeLock } from './rwlock.js';
-export { type Occurrence, type ScheduleOptions, schedule, type Timetable } from './schedule.js';
-export { type SemaphoreOptions, semaphore } from './semaphore.js';
-export { openSession, type Session, type SessionOptions, type SessionOrTtl } from './session.js';
-export { type Isolation, type StmOptions, stm, type Tx } from './stm.js';
-export type { WaitOptions } from './wait-limit.js';
-export { type WhileLeaderOptions, whileLeader } from './while-leader.js';
+} from './discovery/grpc-resolver.js';
+export type { Instance } from './discovery/instance.js';
+export { type RegisterOptions, type Registration, register } from './discovery/registry.js';
+export { type Election, election, type Leadership } from './elections/election.js';
+export { type Occurrence, type ScheduleOptions, schedule, type Timetable } from './elections/schedule.js';
+export { type WhileLeaderOptions, whileLeader } from './elections/while-leader.js';
+export { type Lock, lock, withLock } from './locks/lock.js';
+export { readLock, writeLock } from './locks/rwlock.js';
+export { type SemaphoreOptions, semaphore } from './locks/semaphore.js';
+export { type PutElementOptions, type Queue, queue } from './queues/queue.js';
+export type { QueueItem } from './queues/queue-item.js';
+export type { HeldKey } from './sessions/held-key.js';
+export type { AcquireOptions } from './sessions/queued-key.js';
+export { openSession, type Session, type SessionOptions, type SessionOrTtl } from './sessions/session.js';

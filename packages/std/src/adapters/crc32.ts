@@ -1,4 +1,4 @@
-import { createFolding, type Folding } from '../crc-folding.js';
+import { createFolding, type Folding } from '../bytes/crc-folding.js';
 
 /** From this length on, folding saves more time than its calls take. */
 const MIN_FOLDED_BYTES = 2048;

@@ -4,7 +4,7 @@ import type { Server } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join, relative, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type DirectoryLock, DirectoryLockedError } from '../file-system.js';
+import { type DirectoryLock, DirectoryLockedError } from '../ports/file-system.js';
 import { claim, isOwned, type LockDirectoryPort, vacate } from './directory-lock.js';
 import { createLockSocket, readLockOwner } from './lock-socket.js';
 import { findFlockOwner, lockByFlock, removeFlockMarks } from './node-flock.js';

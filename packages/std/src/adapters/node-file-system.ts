@@ -2,8 +2,8 @@ import { constants, fdatasync, fdatasyncSync, fsync, read, readSync, writev, wri
 import * as fs from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { promisify } from 'node:util';
-import { Deferred } from '../deferred.js';
-import type { File, FileSystem } from '../file-system.js';
+import { Deferred } from '../concurrency/deferred.js';
+import type { File, FileSystem } from '../ports/file-system.js';
 import { lockDirectory } from './node-directory-lock.js';
 import { availableBytes } from './node-free-space.js';
 import { readInThread } from './reader-thread.js';

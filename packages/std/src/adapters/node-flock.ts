@@ -11,7 +11,7 @@ import { createHash } from 'node:crypto';
 import * as fs from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type DirectoryLock, DirectoryLockedError } from '../file-system.js';
+import { type DirectoryLock, DirectoryLockedError } from '../ports/file-system.js';
 
 type Outcome = 'locked' | 'taken' | 'unknown';
 

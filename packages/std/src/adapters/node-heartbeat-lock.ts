@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import * as fs from 'node:fs/promises';
 import { join } from 'node:path';
-import { type DirectoryLock, DirectoryLockedError } from '../file-system.js';
+import { type DirectoryLock, DirectoryLockedError } from '../ports/file-system.js';
 import { BEAT_MS, type BeatState, beatName, claimByHeartbeat, highestBeat, PATIENCE_MS } from './heartbeat-lock.js';
 
 /** What earlier releases write into the file instead of removing it. */

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { realpath } from 'node:fs/promises';
-import { type DirectoryLock, DirectoryLockedError } from '../file-system.js';
+import { type DirectoryLock, DirectoryLockedError } from '../ports/file-system.js';
 import { createLockSocket, readLockOwner } from './lock-socket.js';
 
 /**

@@ -3,7 +3,7 @@
  * as the system call itself.
  */
 import { Worker } from 'node:worker_threads';
-import { Deferred } from '../deferred.js';
+import { Deferred } from '../concurrency/deferred.js';
 
 /** A string, so that it needs no file of its own in a bundle. */
 const PROGRAM = `

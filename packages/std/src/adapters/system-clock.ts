@@ -1,4 +1,4 @@
-import type { Clock, Timer } from '../clock.js';
+import type { Clock, Timer } from '../ports/clock.js';
 
 /** The maximum delay of Node's timers; a longer one would fire immediately. */
 const MAX_TIMER_MS = 2 ** 31 - 1;

@@ -1,5 +1,5 @@
 import { randomBytes, randomInt } from 'node:crypto';
-import type { Random } from '../random.js';
+import type { Random } from '../ports/random.js';
 
 /** Random numbers of the operating system. */
 export const systemRandom: Random = {

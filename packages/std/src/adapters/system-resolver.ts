@@ -1,6 +1,6 @@
 // Not imported by name: `dns.setServers` and instrumentation replace the functions of the module.
 import dns from 'node:dns';
-import { HostResolver } from '../host-resolver.js';
+import { HostResolver } from '../concurrency/host-resolver.js';
 import { systemClock } from './system-clock.js';
 
 /** libuv runs `getaddrinfo` on half of its threads, rounded up. */

@@ -1,4 +1,4 @@
-import type { Random } from '../random.js';
+import type { Random } from '../ports/random.js';
 import type { Hook, MemoryFileSystem, Operation } from './memory-file-system.js';
 import { systemError } from './memory-tree.js';
 

@@ -1,5 +1,5 @@
-import type { Clock, Timer } from '../clock.js';
-import { Heap } from '../heap.js';
+import { Heap } from '../collections/heap.js';
+import type { Clock, Timer } from '../ports/clock.js';
 
 /** A {@link Clock} that advances only by calls. Timers that are due at the same time run in the order they were set. */
 export class ManualClock implements Clock {

@@ -1,6 +1,6 @@
 import { describe, expect, expectTypeOf, it } from 'vitest';
-import type { File, FileSystem } from '../file-system.js';
-import { SeededRandom } from '../random.js';
+import type { File, FileSystem } from '../ports/file-system.js';
+import { SeededRandom } from '../ports/random.js';
 import { failNth, flipBit } from './corrupt.js';
 import { MemoryFileSystem } from './memory-file-system.js';
 

@@ -4,8 +4,8 @@ import {
   type File,
   type FileSystem,
   type FileTimes,
-} from '../file-system.js';
-import type { Random } from '../random.js';
+} from '../ports/file-system.js';
+import type { Random } from '../ports/random.js';
 import type { MemoryFile, PowerCutMode } from './memory-file.js';
 import { MemoryTree, systemError } from './memory-tree.js';
 

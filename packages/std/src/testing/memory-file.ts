@@ -1,5 +1,5 @@
-import type { FileTimes } from '../file-system.js';
-import type { Random } from '../random.js';
+import type { FileTimes } from '../ports/file-system.js';
+import type { Random } from '../ports/random.js';
 
 const SECTOR_BYTES = 512;
 

@@ -1,4 +1,4 @@
-import type { Random } from '../random.js';
+import type { Random } from '../ports/random.js';
 import { MemoryFile, type PowerCutMode } from './memory-file.js';
 
 /** Creates an error like those of Node's file system. */
