@@ -7,7 +7,7 @@ packages:
 
 # Every version that more than one package uses, pinned once.
 catalog:
-  "@aws-sdk/client-s3": 3.1203.0
+  "@aws-sdk/client-s3": 3.1204.0
   "@biomejs/biome": 2.6.13
   "@bufbuild/buf": 1.76.0
   "@bufbuild/protobuf": 2.17.0
@@ -17,14 +17,14 @@ catalog:
   "@peculiar/asn1-schema": ^3.3.1
   "@peculiar/x509": 3.2.0
   # The range that @aws-sdk/client-s3 declares. With an exact version, npm installs a newer copy for each part of the SDK.
-  "@smithy/core": ^3.44.0
+  "@smithy/core": ^3.45.0
   "@types/cli-progress": 3.11.6
   "@types/node": 26.6.13
   "@types/papaparse": 5.5.3
   "@types/ws": 8.18.2
   abstract-level: 3.1.1
-  age-encryption: 0.3.1
-  agent-base: 9.0.1
+  age-encryption: 0.4.0
+  agent-base: 9.0.2
   asn1js: ^4.1.0
   bcryptjs: 3.0.3
   cli-progress: 3.12.0
@@ -36,8 +36,8 @@ catalog:
   esbuild: 0.28.2
   etcd3: 1.1.2
   fast-check: 5.0.1
-  http-proxy-agent: 9.1.1
-  https-proxy-agent: 9.1.2
+  http-proxy-agent: 9.1.2
+  https-proxy-agent: 9.1.3
   jose: 6.3.3
   level: 10.0.0
   memory-level: 3.1.0
