@@ -1,3 +1,4 @@
+import { assert } from '@kontiki/std';
 import type { Key } from '../bytes.js';
 import { nameOf } from '../entries.js';
 import { TransferError } from '../messages.js';
@@ -101,6 +102,7 @@ export function planOf(
   limits: Limits,
   overQuota: 'transfer.quota' | 'transfer.action.quota' = 'transfer.action.quota',
 ): Plan {
+  assert(new Set(steps.map(({ key }) => key)).size === steps.length, 'no key is written by two steps');
   let bytes = 0;
   for (const step of steps) {
     const { key, value, source, range } = step;
@@ -118,6 +120,7 @@ export function planOf(
   const isAtomic =
     steps.every(({ key, value }) => budget.add(key, value)) && batchesOf(steps, withoutRates(limits)).length <= 1;
   const ordered = isAtomic ? steps : orderForRoom(steps, limits.prefixQuotas ?? []);
+  assert(ordered.length === steps.length, 'making room only changes the order of the steps');
   const batchLimits = isAtomic ? withoutRates(limits) : limits;
   return {
     steps: ordered,
@@ -202,6 +205,8 @@ export function transactionOf(steps: readonly Step[]): Transaction {
   const operations: Operation[] = [];
   for (const step of steps) {
     const { key, value, expected, range, source } = step;
+    assert(range === undefined || value === undefined, 'a step for a range deletes it');
+    assert(!source?.isRemoved || value !== undefined, 'a source is removed only when its value is written');
     if (range !== undefined) conditions.push({ key, end: range.end, result: 'LESS', revision: range.revision + 1 });
     else if (expected === 'any') conditions.push({ key, result: 'GREATER', revision: 0 });
     else conditions.push({ key, result: 'EQUAL', revision: expected });

@@ -1,3 +1,4 @@
+import { assert } from '@kontiki/std';
 import type { Key } from '../bytes.js';
 import type { Store, StoredKey } from '../store.js';
 import { findTaken } from './history.js';
@@ -75,6 +76,8 @@ export async function review(
     count += part.length;
     onProgress?.('checking', count, steps.length);
   }
+  const { done, valid, changed } = result;
+  assert(done.length + valid.length + changed.length >= steps.length, 'a review drops no step');
   return result;
 }
 

@@ -1,4 +1,5 @@
 /* Carries out a plan. Each transaction compares its keys, so what others have changed is never overwritten unasked. */
+import { assert } from '@kontiki/std';
 import type { Key } from '../bytes.js';
 import { nameOf } from '../entries.js';
 import { TransferError } from '../messages.js';
@@ -377,8 +378,11 @@ class Run {
   }
 
   #pop(batch: Batch = this.#batches.at(-1)!): void {
-    this.#batches.splice(this.#batches.lastIndexOf(batch), 1);
+    const at = this.#batches.lastIndexOf(batch);
+    assert(at >= 0, 'a batch is settled once');
+    this.#batches.splice(at, 1);
     this.#leftCount -= countOf(batch.steps);
+    assert(this.#batches.length > 0 || this.#leftCount === 0, 'the keys that are left are those of the batches');
   }
 
   #left(): readonly Step[] {
