@@ -1,3 +1,5 @@
+import { isNoSpace } from '@kontiki/std';
+
 /**
  * - `CORRUPT`: a file of the backup is damaged.
  * - `MISSING`, `EXISTS`: there is no file of that name, or there is one already.
@@ -44,15 +46,9 @@ export function missing(file: string): BackupError {
   return new BackupError('MISSING', `${file} is missing`, { file });
 }
 
-/** For an error of the file system. */
-export function isDiskFull(error: unknown): boolean {
-  const code = (error as NodeJS.ErrnoException | undefined)?.code;
-  return code === 'ENOSPC' || code === 'EDQUOT';
-}
-
 /** The BackupError `STORAGE` of an operation on a disk that has failed. */
 export function diskError(directory: string, error: unknown): BackupError {
   if (error instanceof BackupError) return error;
-  const reason = isDiskFull(error) ? 'the disk is full' : (error as Error).message;
+  const reason = isNoSpace(error) ? 'the disk is full' : (error as Error).message;
   return new BackupError('STORAGE', `${directory}: ${reason}`, { cause: error });
 }

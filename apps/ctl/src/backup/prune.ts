@@ -1,5 +1,6 @@
+import { isNoSpace } from '@kontiki/std';
 import type { Catalog } from './catalog.js';
-import { BackupError, isDiskFull } from './errors.js';
+import { BackupError } from './errors.js';
 import { encodeJson } from './format/checksummed-json.js';
 import { isPruneName, newPruneName, parseDataName, parseIndexName } from './format/file-names.js';
 import { FORMAT_1_CHAIN } from './format/format-1.js';
@@ -72,7 +73,7 @@ export async function pruneBackup(options: PruneOptions): Promise<Pruned> {
 async function writeRecord(storage: Storage, record: PruneRecord, unneeded: readonly StoredFile[]): Promise<void> {
   const write = (): Promise<void> => storage.create(newPruneName(), [encodeJson(record)]);
   await write().catch(async (error: Error) => {
-    if (!isDiskFull(error.cause)) throw error;
+    if (!isNoSpace(error.cause)) throw error;
     for (const { name } of unneeded) if (!isPruneName(name)) await storage.remove(name);
     await write();
   });

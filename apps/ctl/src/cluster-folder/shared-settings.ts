@@ -203,7 +203,7 @@ function checkValues(folder: ClusterFolder, name: string, config: string, source
 
 /** Makes the paths of different members comparable. */
 function withPlaceholder(settings: Settings, name: string): Settings {
-  const pattern = new RegExp(`(?<![a-zA-Z\\d])${name.replace(/\W/g, '\\$&')}(?![a-zA-Z\\d])`, 'g');
+  const pattern = new RegExp(`(?<![a-zA-Z\\d])${RegExp.escape(name)}(?![a-zA-Z\\d])`, 'g');
   const isPath = (key: string): boolean => /-(?:log|dir|file)$/.test(key);
   return new Map([...settings].map(([key, value]) => [key, isPath(key) ? value.replace(pattern, PLACEHOLDER) : value]));
 }

@@ -2,6 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { ServerOptions } from '../config/options.js';
 import type { Environment } from '../config/parse.js';
+import { isMissing } from '../storage/file-loss.js';
 
 const DEFAULT_CLIENT_PORT = 2379;
 
@@ -52,9 +53,4 @@ function mayUsePort(settingsFile: string, port: number): boolean {
   } catch (error) {
     return !isMissing(error);
   }
-}
-
-function isMissing(error: unknown): boolean {
-  const { code } = error as NodeJS.ErrnoException;
-  return code === 'ENOENT' || code === 'ENOTDIR';
 }

@@ -36,7 +36,10 @@ const Pss = { Hash: 0xa0, Mask: 0xa1, Salt: 0xa2 } as const;
  * @throws Error that names the invalid part
  * @see RFC 5280 §4.1
  */
-export function readFields(x509: X509Certificate, { isStrict = false } = {}): CertificateFields {
+export function readFields(
+  x509: X509Certificate,
+  { isStrict = false }: { readonly isStrict?: boolean } = {},
+): CertificateFields {
   const certificate = new DerCursor(x509.raw, isStrict).enterLast();
   const fields = certificate.enter();
   const version = 1 + (fields.optional(Field.Version)?.int64() ?? 0);

@@ -70,8 +70,7 @@ export async function* compactedHistory(
   content: BackendContent,
   options?: { readonly unchecked: true },
 ): AsyncGenerator<RowCursor, void, undefined> {
-  const meta: Records[] = [];
-  for await (const records of content.scan(META_TABLE)) meta.push(records);
+  const meta = await Array.fromAsync(content.scan(META_TABLE));
   const { finished = 0 } = readMarks({ get: (_, key) => meta.flat().find(([name]) => equals(name, key))?.[1] });
   yield* historyRuns(content.history, { ...options, compactedRevision: finished });
 }

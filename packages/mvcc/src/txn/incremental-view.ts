@@ -144,8 +144,7 @@ export class IncrementalView {
     revision: number,
   ): Promise<void> {
     for (const [at, read] of reads.entries()) {
-      // No spread: with a property after it, Node 20 makes a hidden class for each object.
-      const result = await this.range(read.range, Object.assign({}, read, { revision }));
+      const result = await this.range(read.range, { ...read, revision });
       if (!synchronous(visit(result), 'visit')) return;
       if (at % READS_STRIDE !== READS_STRIDE - 1) continue;
       await this.#slices.giveWay();

@@ -1,39 +1,25 @@
 import * as fc from 'fast-check';
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
+import { fromBase64 } from './base64.js';
 
-/** As loaded in a browser. */
-async function withoutBuffer() {
-  vi.stubGlobal('Buffer', undefined);
-  vi.resetModules();
-  try {
-    return await import('./base64.js');
-  } finally {
-    vi.unstubAllGlobals();
-    vi.resetModules();
-  }
-}
+it('reads both alphabets, with and without padding', () =>
+  fc.assert(
+    fc.property(fc.uint8Array({ maxLength: 40 }), fc.boolean(), fc.boolean(), (bytes, isUrlSafe, omitPadding) => {
+      const text = bytes.toBase64({ alphabet: isUrlSafe ? 'base64url' : 'base64', omitPadding });
+      expect(fromBase64(text)).toEqual(bytes);
+    }),
+  ));
 
-it('is the same in Node and in browsers', async () => {
-  const inBrowser = await withoutBuffer();
-  const inNode = await import('./base64.js');
-  expect(inBrowser).not.toBe(inNode);
-  const outcome = (read: () => Uint8Array) => {
-    try {
-      return [...read()];
-    } catch (error) {
-      return String(error);
-    }
-  };
-  const text = fc.string({ unit: fc.constantFrom(...'Az09+/-_=\n\r ?'), maxLength: 12 });
-  await fc.assert(
-    fc.property(fc.uint8Array({ maxLength: 40 }), text, (bytes, any) => {
-      const encoded = inNode.toBase64(bytes);
-      expect(inBrowser.toBase64(bytes)).toBe(encoded);
-      for (const each of [encoded, encoded.replaceAll('+', '-').replaceAll('/', '_'), any]) {
-        expect(outcome(() => inNode.fromBase64(each))).toEqual(outcome(() => inBrowser.fromBase64(each)));
+it('reads any other text as Node does, or refuses it with an error of its own', () =>
+  fc.assert(
+    fc.property(fc.string({ unit: fc.constantFrom(...'Az09+/-_=\n\r ?'), maxLength: 12 }), (text) => {
+      let bytes: Uint8Array;
+      try {
+        bytes = fromBase64(text);
+      } catch (error) {
+        return void expect(String(error)).toMatch(/^Error: (a character that|not a whole number)/);
       }
-      expect(inNode.fromBase64(encoded)).toEqual(bytes);
+      expect([...bytes]).toEqual([...Buffer.from(text, 'base64')]);
     }),
     { numRuns: 2000 },
-  );
-});
+  ));

@@ -1,5 +1,4 @@
 import { VARINT_TRUNCATED, VarintReader } from '@kontiki/std';
-import { toBase64 } from './base64.js';
 import { type Field, messageSchema } from './schema.js';
 import { toJson } from './to-json.js';
 
@@ -65,7 +64,7 @@ export class JsonTranscoder {
   /** Only the last part may be padded. */
   #base64(bytes: Uint8Array, at: number, end: number, remaining: number): number {
     const length = end - at === remaining ? remaining : end - at - ((end - at) % 3);
-    this.#text += toBase64(bytes.subarray(at, at + length));
+    this.#text += bytes.subarray(at, at + length).toBase64();
     return length;
   }
 

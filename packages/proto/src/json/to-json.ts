@@ -1,5 +1,4 @@
 import { BinaryReader } from '../wire/reader.js';
-import { toBase64 } from './base64.js';
 import { enumSchema, type Field, messageSchema } from './schema.js';
 
 /** A message in JSON. */
@@ -60,7 +59,7 @@ function readValue({ type }: Field, tag: number, reader: BinaryReader): JsonValu
     case 'bool':
       return reader.bool();
     case 'bytes':
-      return toBase64(reader.bytes());
+      return reader.bytes().toBase64();
     case 'int32':
       return reader.int32();
     case 'int64':

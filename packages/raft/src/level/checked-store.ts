@@ -23,12 +23,6 @@ import {
 import type { Pair } from './write.js';
 
 /**
- * A chained batch copies these options for each operation, and then sets type, key and value. On Node 20, adding
- * properties to such a copy costs more than the rest of the write, so they exist already.
- */
-const OPERATION = { type: undefined, key: undefined, value: undefined, ...BYTES } as const;
-
-/**
  * The keys of a member, with every read verified. LevelDB checks nothing when it reads, and skips damaged parts of its log.
  *
  * `open` computes a checksum of each record, and compares their sum with the digest of the last batch. The checksums stay
@@ -165,8 +159,8 @@ export class CheckedStore {
   async #writeRecords(records: readonly Pair[]): Promise<void> {
     const batch = this.#store.batch();
     for (const { key, value } of records) {
-      if (value === undefined) batch.del(key, OPERATION);
-      else batch.put(key, value, OPERATION);
+      if (value === undefined) batch.del(key, BYTES);
+      else batch.put(key, value, BYTES);
     }
     await batch.write({ sync: true });
   }

@@ -52,9 +52,7 @@ export interface Storage {
 }
 
 export async function listAll(storage: Storage, options?: ListOptions): Promise<readonly StoredFile[]> {
-  const pages: (readonly StoredFile[])[] = [];
-  for await (const page of storage.list(options)) pages.push(page);
-  return pages.flat();
+  return (await Array.fromAsync(storage.list(options))).flat();
 }
 
 /** The beginning of a stream, up to `maxBytes`. */
