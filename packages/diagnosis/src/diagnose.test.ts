@@ -149,7 +149,9 @@ it('calls a network slow only after more than a few round trips', () => {
 });
 
 const remedyOf = (changes: Changes): string =>
-  JSON.stringify(diagnoseWith(changes).findings.map(({ remedy }) => remedy));
+  JSON.stringify(
+    diagnoseWith(changes).findings.map(({ remedy }) => remedy.map(({ text, command }) => [text, command])),
+  );
 
 const commandsOf = (changes: Changes): string =>
   diagnoseWith(changes)

@@ -50,11 +50,11 @@ export class DerCursor {
     if (length >= 0x80) {
       const digits = bytes.subarray(start, (start += length - 0x80));
       // None is the indefinite form, which DER does not allow; more than 4 is longer than any file.
-      demand(digits.length > 0 && digits.length <= 4, 'invalid length');
+      demand(digits.length > 0 && digits.length <= 4, 'malformed DER: invalid length');
       length = digits.reduce((sum, digit) => sum * 256 + digit);
       this.expect(length >= 0x80 && digits[0] !== 0, 'invalid length');
     }
-    demand(start + length <= bytes.length, 'truncated');
+    demand(start + length <= bytes.length, 'malformed DER: truncated');
     this.expect((tag & LONG_TAG) !== LONG_TAG, 'invalid tag');
     this.#at = start + length;
     return { tag, contents: bytes.subarray(start, this.#at) };
