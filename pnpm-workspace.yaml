@@ -23,7 +23,8 @@ catalog:
   "@types/papaparse": 5.5.3
   "@types/ws": 8.18.2
   abstract-level: 3.1.1
-  age-encryption: 0.4.0
+  # 0.4 encrypts for a hardware key with the stanza p256tagv2, which a plugin that knows only p256tag cannot open.
+  age-encryption: 0.3.1
   agent-base: 9.0.2
   asn1js: ^4.1.0
   bcryptjs: 3.0.3

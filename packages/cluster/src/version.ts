@@ -2,7 +2,7 @@
  * The etcd version that this server is compatible with. `Status`, `/version` and the version metric report it, because
  * clients such as Kubernetes enable features by it.
  */
-export const ETCD_VERSION = '3.7.4';
+export const ETCD_VERSION = '3.7.5';
 
 /** Reported before a leader has set the cluster version. */
 export const CLUSTER_VERSION_UNDECIDED = 'not_decided';
@@ -16,7 +16,7 @@ export interface MinorVersion {
   readonly minor: number;
 }
 
-/** Parses `3.7.4` or `3.7.4-rc.1+build`; `undefined` if the text is not a version. */
+/** Parses `3.7.5` or `3.7.5-rc.1+build`; `undefined` if the text is not a version. */
 export function parseMinorVersion(text: string): MinorVersion | undefined {
   const match = /^(\d{1,9})\.(\d{1,9})\.\d+(?:[-+].*)?$/.exec(text);
   return match === null ? undefined : { major: Number(match[1]), minor: Number(match[2]) };

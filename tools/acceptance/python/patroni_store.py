@@ -37,7 +37,7 @@ seen['config'] = one.set_config_value(json.dumps({'ttl': 30}))
 cluster = once(two, lambda seen: seen.config is not None and len(seen.members) == 2)
 seen['seen by the other'] = [cluster.leader.name, sorted(m.name for m in cluster.members), cluster.config.data]
 seen['update'] = one.update_leader(cluster, 100)
-seen['failover'] = two.manual_failover('one', 'two')
+seen['failover'] = two.manual_failover('one', 'two', site=None)
 seen['hand over'] = [
     one.delete_leader(once(one, lambda seen: seen.leader is not None).leader),
     bool(two.attempt_to_acquire_leader()),

@@ -225,7 +225,7 @@ const CASES: readonly Case[] = [
       const [, lease] = (await rig.ctl('m2', 'lease', 'grant', '600')).split(' ');
       await rig.ctl('m2', 'put', 'lock', 'holder', `--lease=${lease}`);
       return {
-        conditions: ['drop-cluster-2', 'keep-cluster-1'],
+        conditions: ['drop-cluster-2'],
         subject: 'm2',
         values: { KEPT_ENDPOINT: rig.member('m1').clientUrl },
         review(preview, file) {

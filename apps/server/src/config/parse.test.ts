@@ -86,7 +86,7 @@ describe('the command line', () => {
     expect(parse(['--version', '--heartbeat-interval=0'])).toEqual({
       kind: 'print',
       text: expect.stringMatching(
-        /^etcd Version: 3\.7\.4\nGit SHA: .*\nGo Version: .*v20\.0\.0\)\nGo OS\/Arch: linux\/amd64\nKontiki Version: \d+\.\d+\.\d+\nKontiki Build: \w+\n$/,
+        /^etcd Version: 3\.7\.5\nGit SHA: .*\nGo Version: .*v20\.0\.0\)\nGo OS\/Arch: linux\/amd64\nKontiki Version: \d+\.\d+\.\d+\nKontiki Build: \w+\n$/,
       ),
     });
     expect(options(['--version=false']).member.name).toBe('default');

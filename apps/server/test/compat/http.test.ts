@@ -82,7 +82,7 @@ describe.skipIf(missing)('HTTP on the client port', () => {
     expect(status).toBe(200);
     expect(headers['content-type']).toBe('application/json');
     const { kontiki, ...rest } = JSON.parse(body) as Record<string, string>;
-    expect(rest).toEqual({ etcdserver: '3.7.4', etcdcluster: '3.7.0', storage: '3.7.0' });
+    expect(rest).toEqual({ etcdserver: '3.7.5', etcdcluster: '3.7.0', storage: '3.7.0' });
     expect(kontiki).toMatch(/^\d+\.\d+\.\d+/);
   });
 
@@ -106,7 +106,7 @@ describe.skipIf(missing)('HTTP on the client port', () => {
     expect(value('etcd_debugging_lease_granted_total')).toBe(1);
     expect(value('etcd_server_has_leader')).toBe(1);
     expect(value('etcd_server_is_leader')).toBe(1);
-    expect(value('etcd_server_version{server_version="3.7.4"}')).toBe(1);
+    expect(value('etcd_server_version{server_version="3.7.5"}')).toBe(1);
     expect(value('etcd_cluster_version{cluster_version="3.7"}')).toBe(1);
     expect(value('etcd_server_proposals_applied_total')).toBeGreaterThan(5);
     expect(value('etcd_disk_wal_fsync_duration_seconds_count')).toBeGreaterThan(3);

@@ -69,7 +69,7 @@ export function unaryMethods(member: Member, clock: Clock): ReadonlyMap<string, 
 const MAX_TXN_OPS = 128;
 const MIN_TTL_SECONDS = 2;
 const QUOTA_BYTES = 2 * 1024 ** 3;
-const VERSION = '3.7.4';
+const VERSION = '3.7.5';
 const STORAGE_VERSION = '3.7.0';
 
 function kvHandlers(member: Member): Handlers<typeof rpc.KVDefinition> {

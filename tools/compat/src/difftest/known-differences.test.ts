@@ -137,7 +137,7 @@ describe('exceptions', () => {
 
   it('status-of-3.6: those fields with those values, the rest still counts', () => {
     const old = ok({ version: '3.5.30', storageVersion: '', dbSizeQuota: 0, errors: [] });
-    const contract = { version: '3.7.4', storageVersion: '3.7.0', dbSizeQuota: 2_147_483_648, errors: [] };
+    const contract = { version: '3.7.5', storageVersion: '3.7.0', dbSizeQuota: 2_147_483_648, errors: [] };
     const right = ok({ ...contract, downgradeInfo: { enabled: false, targetVersion: '' } });
     expect(compared({ kind: 'status' }, old, right)).toEqual({ used: ['status-of-3.6'], left: 0 });
     expect(compared({ kind: 'status' }, old, ok(contract)).left).toBeGreaterThan(0);

@@ -2,7 +2,7 @@ import type { Run } from '../../command-line/command.js';
 import { showHint } from '../../session/explain.js';
 
 /** The release of etcdctl whose commands these are. Scripts read the lines. */
-const ETCDCTL_VERSION = '3.7.4';
+const ETCDCTL_VERSION = '3.7.5';
 
 /** The version of the package and a hash of its sources, which the build defines. */
 declare const KONTIKICTL_BUILD: { readonly version: string; readonly id: string } | undefined;

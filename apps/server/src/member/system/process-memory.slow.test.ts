@@ -38,6 +38,7 @@ it('garbage is collected again and again on request, also while the memory is be
 
 it('sees memory that was taken since the last measurement', () => {
   const beforeBytes = processMemory.ownBytes();
-  const written = Buffer.alloc(256 * 2 ** 20, 1);
+  // A resizable buffer gets new pages. Others may get those that an earlier test has freed.
+  const written = new Uint8Array(new ArrayBuffer(2 ** 28, { maxByteLength: 2 ** 28 })).fill(1);
   expect(processMemory.ownBytes() - beforeBytes).toBeGreaterThan(written.length / 2);
 });
