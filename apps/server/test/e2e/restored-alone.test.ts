@@ -1,4 +1,7 @@
-/** A member that was restored without the others, and its neighbours, must never both serve. */
+/**
+ * A member that was restored without the others, and its neighbours, must never both serve. Further orders of events are
+ * in `tools/sim/test/property/lone-restore.test.ts`.
+ */
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -39,15 +42,9 @@ async function createMembers(kindOfOthers: 'kontiki' | 'etcd' = 'kontiki') {
   return { first, others: [1, 2].map((i) => createAt(i, { kind: kindOfOthers })), createAt };
 }
 
-async function restore({ dataDirectory }: ServerProcess, ...flags: string[]): Promise<void> {
+async function restore({ dataDirectory }: ServerProcess): Promise<void> {
   rmSync(dataDirectory, { recursive: true, force: true });
-  const { code, stderr } = await runKontikictl([
-    'snapshot',
-    'restore',
-    snapshot,
-    `--data-dir=${dataDirectory}`,
-    ...flags,
-  ]);
+  const { code, stderr } = await runKontikictl(['snapshot', 'restore', snapshot, `--data-dir=${dataDirectory}`]);
   expect(code, stderr).toBe(0);
 }
 
@@ -100,57 +97,19 @@ it('it refuses clients while the members of its flags run, also after a kill, an
   expect([await valueAt(first), await valueAt(others[0]!)]).toEqual(['restored\n', 'current\n']);
 });
 
-it.for(['kontiki', 'etcd'] as const)(
-  'it refuses clients while a leader that runs %s calls it',
-  async (kind, { skip }) => {
-    skip(kind === 'etcd' && missingUtl);
-    const { first, others } = await createMembers(kind);
-    await startAll([first, ...others]);
-    await first.stop();
-    await ctl(others[0]!, 'put', 'key', 'current');
-    await restore(first);
-    first.launch([`--initial-cluster=m0=${first.peerUrl}`]);
-    await expectRefusal(first, 'restored_alone');
-    // The member that remains goes on calling, but has no leader.
-    await others[0]!.kill();
-    await first.ready();
-    expect(await valueAt(first)).toBe('restored\n');
-  },
-);
-
-it('members that were each restored alone, and so have equal ids, do not both serve', async () => {
-  const { first, others } = await createMembers();
-  for (const server of [first, others[0]!]) await restore(server);
-  await startAll([first]);
-  others[0]!.launch();
-  await expectRefusal(others[0]!, 'restored_alone');
-  expect(await valueAt(first)).toBe('restored\n');
-});
-
-it("that also holds if the second one's flags do not name the first, as with kubeadm", async () => {
-  const { first, others } = await createMembers();
-  for (const server of [first, others[0]!]) await restore(server);
-  await startAll([others[0]!]);
+it('it refuses clients while a leader that runs etcd calls it', async ({ skip }) => {
+  skip(missingUtl);
+  const { first, others } = await createMembers('etcd');
+  await startAll([first, ...others]);
+  await first.stop();
+  await ctl(others[0]!, 'put', 'key', 'current');
+  await restore(first);
   first.launch([`--initial-cluster=m0=${first.peerUrl}`]);
   await expectRefusal(first, 'restored_alone');
+  // The member that remains goes on calling, but has no leader.
   await others[0]!.kill();
   await first.ready();
   expect(await valueAt(first)).toBe('restored\n');
-});
-
-it('empty members refuse clients while a member that was restored alone is at the address of the third', async () => {
-  const { first, others } = await createMembers();
-  await restore(first, '--initial-cluster-token=restored');
-  await startAll([first]);
-  for (const server of others) server.launch();
-  for (const server of others) await expectRefusal(server, 'identity_conflict');
-  expect(await valueAt(first)).toBe('restored\n');
-  await first.kill();
-  await restartAll(others);
-  expect(await ctl(others[0]!, 'put', 'key', 'new')).toBe('OK\n');
-  await first.startAgain();
-  await expect.poll(() => first.log(), PATIENCE).toContain('cluster ID mismatch');
-  expect(await valueAt(others[1]!)).toBe('new\n');
 });
 
 it('a directory that release 0.6.0 has run serves beside the others', async ({ skip }) => {
