@@ -62,7 +62,6 @@ function project(test: NonNullable<TestProjectInlineConfiguration['test']>): Tes
 
 export default defineConfig({
   test: {
-    // With more clusters than cores, members miss their election timeouts.
     maxWorkers: availableParallelism(),
     reporters: ['minimal', '@kontiki-tools/build/reporter'],
     projects: [

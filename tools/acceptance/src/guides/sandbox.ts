@@ -124,6 +124,9 @@ export class Sandbox {
       const isGiven = flags.map((each) => `*" --${each}"[=\\ ]*`).join('|');
       return `case " $* " in ${isGiven}) ;; *) export ${variable}="\${${variable}:-${value}}" ;; esac`;
     });
+    // Commands on machines start with an empty environment.
+    const cache = process.env['NODE_COMPILE_CACHE'];
+    if (cache !== undefined) lines.push(`export NODE_COMPILE_CACHE='${cache}'`);
     return `${['#!/bin/sh', ...lines, `exec ${command.map((part) => `'${part}'`).join(' ')} "$@"`].join('\n')}\n`;
   }
 }
