@@ -118,7 +118,9 @@ export async function followRemedy(rig: Rig, remedy: readonly Step[], choices: C
     restore: (_, name, step) => run(name, step),
     'start-all': () => rig.start(stopped),
     start: ({ flags }, name) =>
-      flags === undefined ? rig.start([name]) : rig.member(name).launch(flags.map((flag) => flag.replaceAll('NAME', name))),
+      flags === undefined
+        ? rig.start([name])
+        : rig.member(name).launch(flags.map((flag) => flag.replaceAll('NAME', name))),
     stop: (_, name) => rig.member(name).stop(),
     async force(_, survivor) {
       await stopAll();

@@ -6,7 +6,7 @@ export const IDENTITY_HEADER = 'X-Kontiki-Identity';
 /** Longer values are cut, because they are kept in memory and logged. */
 const MAX_TEXT_LENGTH = 64;
 
-/** Sent with every request and every response to a stream request. Releases up to 0.3.0 know origin and cofounders. */
+/** Sent with every request and every response to a stream request. A peer may lack any of them. */
 export function profileHeaders(profile: PeerProfile | undefined): Record<string, string> {
   const headers = {
     [IDENTITY_HEADER]: profile?.identity,

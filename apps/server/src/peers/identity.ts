@@ -4,7 +4,7 @@ import { IDENTITY_HEADER } from '@kontiki/rafthttp';
 import type { Parts } from '../member-parts.js';
 import { identityReportOf } from '../recovery/acquire-identity.js';
 
-/** etcd and releases up to 0.3.0 respond with 404. */
+/** etcd responds with 404. */
 export const IDENTITY_PATH = '/members/identity';
 
 export function identityHandler(member: Parts<'consensus' | 'membership'>): HttpHandler {

@@ -4,7 +4,7 @@ import { type Clock, type Logger, messageOf, pause, type Timer } from '@kontiki/
 import type { PeerClient } from './peer-client.js';
 import { PeerRequestError } from './peer-request-error.js';
 
-/** Responds with the id of the member's token key. etcd and releases up to 0.3.0 respond with 404. */
+/** Responds with the id of the member's token key. etcd responds with 404. */
 export const TOKEN_KEY_PATH = '/members/token-key';
 /** The id of a member without a JWT key. */
 export const SIMPLE_TOKENS = 'simple';

@@ -52,5 +52,5 @@ export function encodeRecord(kind: number, body: unknown, checksum: RunningCheck
 }
 
 export function hexDigest(hash: CopyHash): string {
-  return Array.from(hash.digest(), (byte) => byte.toString(16).padStart(2, '0')).join('');
+  return hash.digest().toHex();
 }
