@@ -6,7 +6,7 @@ await buildCommandLineProgram({
   constants: ctlConstants(),
   chunks: {
     // All that help and completion need.
-    commands: ['src/main.ts'],
+    commands: ['src/run-process.ts'],
     // All that a call to the cluster needs.
     session: ['src/commands/with-session.ts', 'src/printers/simple.ts'],
   },

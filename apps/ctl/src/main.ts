@@ -1,32 +1,8 @@
 #!/usr/bin/env node
 import { exitOnOldNode } from '@kontiki/daemon/process';
-import { ProcessSignals } from '@kontiki/std/node';
-import { processHost } from './process/process-host.js';
-import { run } from './program.js';
 
+// Before the program is loaded, because an old Node cannot parse it.
 exitOnOldNode();
 
-const signals = new ProcessSignals();
-signals.setDefaults();
-const host = processHost(signals);
-let endsWithOutput = false;
-process.stdout.on('error', onOutputError);
-// Messages that nobody reads are no reason to end a backup or to give up a lock.
-process.stderr.on('error', () => {});
-
-const code = await run(host, (command) => {
-  endsWithOutput = command.endsWithOutput === true;
-});
-// The event comes later than this.
-if (process.stdout.errored) onOutputError(process.stdout.errored);
-process.exit(code);
-
-function onOutputError(error: NodeJS.ErrnoException): void {
-  // A reader such as `head` may have had enough.
-  if (error.code === 'EPIPE') {
-    if (endsWithOutput) process.exit(0);
-    return;
-  }
-  process.stderr.write(`Error: cannot write the output: ${error.message}\n`);
-  process.exit(1);
-}
+const { runProcess } = await import('./run-process.js');
+await runProcess();

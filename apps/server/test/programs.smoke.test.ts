@@ -39,3 +39,15 @@ it('three built members keep their keys and a watch when the leader is killed, a
   }
   expect((await fetch(`http://${leader.endpoint}/console/`)).status).toBe(200);
 });
+
+it.each(['apps/server/bin/kontikid.js', 'apps/ctl/bin/kontikictl.js'])(
+  '%s names the version that it needs on a Node that cannot parse the program',
+  async (script) => {
+    const likeNode22 = [
+      '--no-js-explicit-resource-management',
+      "--import=data:text/javascript,Object.defineProperty(process.versions,'node',{value:'22.20.0'})",
+    ];
+    const running = promisify(execFile)(process.execPath, [...likeNode22, join(repositoryRoot, script), '--help']);
+    await expect(running).rejects.toMatchObject({ code: 1, stderr: expect.stringMatching(/^Error: .* needs Node/) });
+  },
+);

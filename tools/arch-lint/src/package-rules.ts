@@ -172,6 +172,7 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       ['deploy/', 'doctor/'],
       ['commands/'],
       ['program.ts'],
+      ['run-process.ts'],
       ['main.ts', 'internal.ts'],
     ],
     external: {
@@ -197,7 +198,7 @@ export const APPS: Readonly<Record<string, PackageRules>> = {
       yaml: ['cluster-folder/settings-text.ts', 'administration/cert-check/check-files.ts'],
     },
     ioAllowed: [
-      'main.ts',
+      'run-process.ts',
       'process/',
       'files/',
       'session/',
