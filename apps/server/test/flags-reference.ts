@@ -8,7 +8,7 @@ import {
   REMOVED_FLAGS,
 } from '@kontiki/daemon/settings';
 import { GATEWAY_PURPOSE, GRPC_PROXY_PURPOSE, gatewayFlags, grpcProxyFlags, type ProxyFlags } from '@kontiki/proxy';
-import { flagsByGroup } from '../src/config/help.js';
+import { flagsByGroup, UNSET_BY_DEFAULT } from '../src/config/help.js';
 
 /** Flags of the gRPC proxy that the page describes once, for a member. */
 const LIKE_A_MEMBER = [
@@ -25,6 +25,14 @@ const LIKE_A_MEMBER = [
   'tls-max-version',
 ];
 
+/** The lines above the table of a group. */
+const INTRODUCTIONS: Readonly<Record<string, readonly string[]>> = {
+  Security: [
+    'While `--cors` and `--host-whitelist` are unset, [web pages are restricted](http.md#pages-of-other-sites).',
+    '',
+  ],
+};
+
 /** Generates docs/reference/flags.md from the tables of flags. */
 export function flagsReference(): string {
   const prefixed = [...OLD_NAMES].filter(([old, today]) => old === `experimental-${today}`).map(([, today]) => today);
@@ -36,13 +44,14 @@ export function flagsReference(): string {
     '',
     'This page lists the configuration options of the server and its proxies. `kontikid --help` prints the same texts.',
     '',
-    'Kontiki accepts the flags of etcd 3.3 to 3.7. They have the same effect, unless they are listed below as without',
-    'effect or removed. A flag that etcd 3.4 lacks is marked with the version that added it, or as _Kontiki only_.',
+    'Kontiki accepts the flags of etcd 3.3 to 3.7, but some have no effect, are removed, or',
+    '[behave differently](../coming-from/etcd.md). A flag that etcd 3.4 lacks is marked with the version that added it, or',
+    'as _Kontiki only_. A flag without a type is a boolean.',
     '',
     '## Sources',
     '',
-    'Configure a member with flags and environment variables, or with a configuration file. If the configuration is',
-    'invalid, `kontikid` prints one line to stderr and exits with code 2.',
+    'Configure a member with flags and environment variables, or with a configuration file. An invalid configuration',
+    'makes `kontikid` exit with code 2.',
     '',
     '### Command line',
     '',
@@ -108,17 +117,19 @@ export function flagsReference(): string {
     'as 0. A `--bcrypt-cost`, `--distributed-tracing-sampling-rate` or `--metrics` that is out of range is replaced by the',
     'default, with a warning. Integers above 2^53 act as 2^53 - 1. These values start etcd, but not Kontiki:',
     '',
-    '| Value | Reason |',
-    '|---|---|',
-    '| A negative `--auto-compaction-retention` | It would keep no history. |',
-    '| `--max-request-bytes=0` | No write could succeed. etcd never becomes ready. |',
-    '| A JWT `ttl` below one second | Tokens would expire when they are issued. |',
-    '| A URL without a valid port or socket path, or with a user, query or fragment | Clients and members could not use it as written. |',
-    '| Text in typographic quotes, or ending in a carriage return | It would name another directory, member or cluster than intended. |',
-    '| RC4 and 3DES cipher suites | Node.js does not have them. |',
-    '| A `--distributed-tracing-address` other than `host:port`, if tracing is enabled | gRPC name resolvers are not supported. |',
-    '| `--discovery-endpoints` with `--initial-cluster-state=existing` | Discovery only finds the members of a new cluster. |',
-    ...flagsByGroup().flatMap(([group, flags]) => ['', `## ${group}`, '', ...table(flags)]),
+    '- a negative `--auto-compaction-retention`, `--max-request-bytes=0`, or a JWT `ttl` below one second',
+    '- a URL without a valid port or socket path, or with a user, query or fragment',
+    '- text in typographic quotes or ending in a carriage return, which would become part of a name or path',
+    '- RC4 and 3DES cipher suites, which Node.js lacks',
+    '- a `--distributed-tracing-address` other than `host:port`, if tracing is enabled',
+    '- `--discovery-endpoints` with `--initial-cluster-state=existing`, because discovery only forms new clusters',
+    ...flagsByGroup().flatMap(([group, flags]) => [
+      '',
+      `## ${group}`,
+      '',
+      ...(INTRODUCTIONS[group] ?? []),
+      ...table(flags),
+    ]),
     '',
     '## Feature gates',
     '',
@@ -208,14 +219,20 @@ function proxyTable(name: string, purpose: string, flags: readonly [string, Prox
 
 function table(flags: readonly (readonly [string, Flag<unknown> | ProxyFlags[string]])[]): readonly string[] {
   return [
-    '| Flag | Type | Default | Meaning |',
-    '|---|---|---|---|',
+    '| Flag | Default | Meaning |',
+    '|---|---|---|',
     ...flags.map(([name, flag]) => {
       const since = 'since' in flag ? flag.since : '3.4';
       const origin = since === '3.4' ? '' : ` _(${since === 'Kontiki' ? 'Kontiki only' : since})_`;
-      return `| \`--${name}\` | ${flag.type.label} | ${code(flag.defaultValue)} | ${flag.help}${origin} |`;
+      const initial = UNSET_BY_DEFAULT.has(name) ? 'unset' : code(flag.defaultValue);
+      return `| \`--${name}${argumentOf(flag.type.label)}\` | ${initial} | ${flag.help}${origin} |`;
     }),
   ];
+}
+
+/** What follows the name of a flag: its type or its choices, or nothing for a boolean. */
+function argumentOf(typeLabel: string): string {
+  return typeLabel === 'boolean' ? '' : ` ${typeLabel.replaceAll('`', '').replaceAll(' or ', '\\|')}`;
 }
 
 function names(flags: readonly string[]): string {

@@ -53,15 +53,14 @@ const PURPOSES: Readonly<Record<string, string>> = {
   'Cluster/MemberRemove': 'Removes a member',
   'Cluster/MemberUpdate': 'Changes the peer URLs of a member',
   'Cluster/MemberList': 'Lists the members',
-  'Rebuilds/Start': "Replaces a member's data with a fresh copy from the cluster (Kontiki only)",
-  'Rebuilds/List': 'Lists the rebuilds in progress (Kontiki only)',
-  'Clients/Authors': 'Finds the calls that made some revisions in the audit logs of all members (Kontiki only)',
-  'Clients/List':
-    "Lists a member's clients with their watches and leases, or those of one key, in pages (Kontiki only)",
-  'Quotas/Set': 'Creates or replaces the quota of a prefix (Kontiki only)',
-  'Quotas/Delete': 'Removes the quota of a prefix (Kontiki only)',
-  'Quotas/List': 'Lists the quotas of prefixes, with their usage (Kontiki only)',
-  'Usage/Measure': 'Returns the size, history and recent writes of each folder under a prefix (Kontiki only)',
+  'Rebuilds/Start': "Replaces a member's data with a fresh copy from the cluster",
+  'Rebuilds/List': 'Lists the rebuilds in progress',
+  'Clients/Authors': 'Finds the calls that made some revisions in the audit logs of all members',
+  'Clients/List': "Lists a member's clients with their watches and leases, or those of one key, in pages",
+  'Quotas/Set': 'Creates or replaces the quota of a prefix',
+  'Quotas/Delete': 'Removes the quota of a prefix',
+  'Quotas/List': 'Lists the quotas of prefixes, with their usage',
+  'Usage/Measure': 'Returns the size, history and recent writes of each folder under a prefix',
   'Cluster/MemberPromote': 'Promotes a learner to a voting member',
   'Maintenance/Alarm': 'Lists, raises and disarms alarms',
   'Maintenance/Status': "Returns this member's version, database size, leader, Raft state and limits",
@@ -114,13 +113,9 @@ with etcd. These differences remain:
 - A flood of frames closes the connection, for example more than 100 SETTINGS frames in 10 seconds. A connection that
   has had no call for an hour is closed with GOAWAY.
 
-With \`--grpc-engine=grpc-js\`, Node's HTTP/2 decides what a client may send:
-
-- It ignores DATA after a reset, but closes the connection after most other violations of HTTP/2. Examples are DATA
-  after the end of a request, a frame on an unused stream, and an invalid setting.
-- It resets a call, or closes its connection, if the call has a wrong \`content-length\`, a header of HTTP/1
-  connections, or no \`:scheme\` or \`:authority\`.
-- Responses also have the headers \`date\` and \`grpc-encoding: identity\`.`;
+With \`--grpc-engine=grpc-js\`, Node's HTTP/2 is stricter: most violations of HTTP/2, such as DATA after the end of a
+request, a wrong \`content-length\` or a missing \`:authority\`, reset the call or close its connection. Responses also
+have the headers \`date\` and \`grpc-encoding: identity\`.`;
 
 /** The text of docs/reference/api.md. */
 export function apiReference(): string {
@@ -129,8 +124,8 @@ export function apiReference(): string {
     '',
     '<!-- Generated from packages/proto/proto and api-reference.ts by `vitest -u`. -->',
     '',
-    'This page lists the gRPC methods that a member serves: the etcd 3.7 API, and a few additions. The `.proto` files',
-    'in [packages/proto/proto](../../packages/proto/proto) define the requests and responses.',
+    'This page lists the gRPC methods that a member serves: the etcd 3.7 API, and the services in `kontikipb`, which etcd',
+    'lacks. The `.proto` files in [packages/proto/proto](../../packages/proto/proto) define the requests and responses.',
     '',
     'To call a method over HTTP, send a `POST` request to its path on the [JSON gateway](http.md#json-gateway).',
     'In the tables, → marks a stream of requests, and ← marks a stream of responses.',

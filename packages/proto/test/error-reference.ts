@@ -1,5 +1,8 @@
 import { codeName, type ErrorName, etcdErrors, GrpcCode, httpStatus } from '../src/errors.js';
 
+/** In place of an advice that would only repeat the message. */
+const EXPLAINS_ITSELF = '';
+
 /** What the caller can do about each error. */
 const SECTIONS: readonly { readonly title: string; readonly errors: Partial<Readonly<Record<ErrorName, string>>> }[] = [
   {
@@ -10,16 +13,16 @@ const SECTIONS: readonly { readonly title: string; readonly errors: Partial<Read
       ValueProvided: 'Omit the value from a put with `ignore_value`',
       LeaseProvided: 'Omit the lease from a put with `ignore_lease`',
       TooManyOps: 'Use smaller transactions, or raise `--max-txn-ops`',
-      DuplicateKey: 'A transaction can write a key only once',
-      InvalidSortOption: 'Use a sort order and a sort target that the API defines',
+      DuplicateKey: EXPLAINS_ITSELF,
+      InvalidSortOption: EXPLAINS_ITSELF,
       Compacted: 'Read a later revision. To resume a watch, read the keys again and watch from the next revision',
       FutureRev: 'The revision does not exist yet. After a restore, clients have to read everything again',
       RequestTooLarge: 'Store less per request, or raise `--max-request-bytes`',
       NoSpace:
-        '[Compact the history, or free space](../guides/disk-full.md). By default, the alarm then clears automatically',
+        '[Compact the history, or free space](../guides/disk-full.md). By default, the alarm then clears automatically. The write had no effect, but etcd, and Kontiki 0.7.0 and older, may have applied it',
       WatchCanceled: 'The server cancelled the watch. The response contains the reason',
-      RangeStreamSorted: 'Sort in the client, or use a normal range',
-      RangeStreamFiltered: 'Filter in the client, or use a normal range',
+      RangeStreamSorted: EXPLAINS_ITSELF,
+      RangeStreamFiltered: EXPLAINS_ITSELF,
     },
   },
   {
@@ -30,8 +33,8 @@ const SECTIONS: readonly { readonly title: string; readonly errors: Partial<Read
       LeaseTTLTooLarge: 'The largest TTL is 9,000,000,000 seconds',
       NotPrimaryLessor: 'The leader has just changed. Retry the request',
       MutexSessionExpired: "The lock's lease has expired or was revoked. Grant a new lease, and lock again",
-      MutexLocked: 'Another client holds the lock',
-      MutexReleased: 'Nothing: the lock is already released',
+      MutexLocked: EXPLAINS_ITSELF,
+      MutexReleased: EXPLAINS_ITSELF,
       ElectionNotLeader: 'Campaign first; the leadership was lost or never won',
       ElectionNoLeader: 'No candidate currently leads this election. Retry, or use `Observe`',
       LeaderFieldMissing: 'Send the `leader` that `Campaign` returned',
@@ -60,20 +63,20 @@ const SECTIONS: readonly { readonly title: string; readonly errors: Partial<Read
       ClusterIDMismatch: 'The servers belong to [different clusters](../troubleshooting.md#cluster-id-mismatch)',
       InvalidClientAPIVersion: 'Send valid UTF-8 in the `client-api-version` metadata',
       UnknownMethod: 'Set the action of the downgrade request to `VALIDATE`, `ENABLE` or `CANCEL`',
-      RequestCancelled: 'The client has cancelled the request',
-      Canceled: 'The client has cancelled the request',
+      RequestCancelled: EXPLAINS_ITSELF,
+      Canceled: EXPLAINS_ITSELF,
       DeadlineExceeded: "The client's timeout expired. A write may have been applied",
     },
   },
   {
     title: 'Members',
     errors: {
-      MemberNotFound: 'Look up the ID with `kontikictl member list`',
-      MemberExist: 'Remove the member first',
-      PeerURLExist: 'Another member has this peer URL',
+      MemberNotFound: EXPLAINS_ITSELF,
+      MemberExist: EXPLAINS_ITSELF,
+      PeerURLExist: EXPLAINS_ITSELF,
       MemberBadURLs: 'Peer URLs need the form `http://host:port`',
       MemberNotEnoughStarted: 'The change could cause quorum loss. Start the other members first',
-      MemberNotLearner: 'Only learners can be promoted',
+      MemberNotLearner: EXPLAINS_ITSELF,
       LearnerNotReady: 'Retry when the learner has caught up. A read replica cannot be promoted',
       TooManyLearners: 'Promote or remove a learner first, or raise `--max-learners`',
       NotSupportedForLearner:
@@ -83,8 +86,8 @@ const SECTIONS: readonly { readonly title: string; readonly errors: Partial<Read
       WrongDowngradeVersionFormat: 'Use a version such as `3.6.0`',
       InvalidDowngradeTargetVersion: 'Only the previous minor version is possible',
       ClusterVersionUnavailable: 'Retry when the members have agreed on a cluster version',
-      DowngradeInProcess: 'Cancel the other downgrade, or wait for it',
-      NoInflightDowngrade: 'There is nothing to cancel',
+      DowngradeInProcess: EXPLAINS_ITSELF,
+      NoInflightDowngrade: EXPLAINS_ITSELF,
     },
   },
   {
@@ -92,26 +95,26 @@ const SECTIONS: readonly { readonly title: string; readonly errors: Partial<Read
     errors: {
       PermissionDenied:
         '[Grant the user a role](../guides/users-and-roles.md) that covers the whole key range. Administrative calls need the `root` role',
-      AuthFailed: 'Check the user name and the password',
+      AuthFailed: EXPLAINS_ITSELF,
       InvalidAuthToken: 'Log in again. Most client libraries do so automatically',
       AuthOldRevision:
         'Users or roles have changed since the login, or while this member admitted the write. Log in again, and retry',
       InvalidAuthMgmt:
         'The `root` user and its `root` role cannot be removed while authentication is enabled. A permission with an empty key range also causes this error',
-      AuthNotEnabled: 'Enable authentication, or connect without a user',
-      RootUserNotExist: 'Create the user `root` before authentication is enabled',
-      RootRoleNotExist: 'Grant the role `root` to the user `root`',
-      UserAlreadyExist: 'Choose another name',
+      AuthNotEnabled: EXPLAINS_ITSELF,
+      RootUserNotExist: EXPLAINS_ITSELF,
+      RootRoleNotExist: EXPLAINS_ITSELF,
+      UserAlreadyExist: EXPLAINS_ITSELF,
       UserEmpty: 'Log in, because authentication is enabled. When adding a user, specify a name',
-      UserNotFound: 'Look up the name with `kontikictl user list`',
-      RoleAlreadyExist: 'Choose another name',
-      RoleNotFound: 'Look up the name with `kontikictl role list`',
-      RoleEmpty: 'Specify a role name',
-      RoleNotGranted: 'The user does not have the role',
+      UserNotFound: EXPLAINS_ITSELF,
+      RoleAlreadyExist: EXPLAINS_ITSELF,
+      RoleNotFound: EXPLAINS_ITSELF,
+      RoleEmpty: EXPLAINS_ITSELF,
+      RoleNotGranted: EXPLAINS_ITSELF,
       PermissionNotGiven: 'Specify a permission: read, write or readwrite',
       PermissionNotGranted: 'The role does not have this permission for exactly this range',
       NoPasswordUser: 'The user was created without a password: use its certificate',
-      PasswordTooLong: 'Use at most 72 bytes',
+      PasswordTooLong: EXPLAINS_ITSELF,
     },
   },
   {
@@ -144,10 +147,13 @@ export function errorReference(): string {
   ];
   for (const { title, errors } of SECTIONS) {
     lines.push('', `## ${title}`, '', '| Text | gRPC code | What to do |', '|---|---|---|');
+    const plain: string[] = [];
     for (const [name, advice] of Object.entries(errors)) {
       const { code, message } = etcdErrors[name as ErrorName];
-      lines.push(`| \`${message}\` | ${codeName(code)} | ${advice} |`);
+      if (advice === EXPLAINS_ITSELF) plain.push(`- \`${message}\` (${codeName(code)})`);
+      else lines.push(`| \`${message}\` | ${codeName(code)} | ${advice} |`);
     }
+    if (plain.length > 0) lines.push('', 'These errors explain themselves:', '', ...plain);
   }
   lines.push(
     '',

@@ -4,7 +4,7 @@ import { commandTree } from './all-commands.js';
 import { GLOBAL_FLAGS } from './global-flags.js';
 
 const COMMON = 'Common flags';
-/** Commands that another page explains in full. The reference links to it instead of repeating their `--help`. */
+/** Commands that are explained in full elsewhere. The reference points there instead of repeating their `--help`. */
 const EXPLAINED_IN: Readonly<Record<string, string>> = {
   'backup restore': '[Back up and restore](../guides/back-up-and-restore.md)',
   'backup run': '[How backups work](backups.md)',
@@ -13,12 +13,15 @@ const EXPLAINED_IN: Readonly<Record<string, string>> = {
   'cluster deploy': '[cluster deploy](deploy.md)',
   'cluster remove': '[Remove a member](deploy.md#remove-a-member)',
   'cluster recover': '[Recover from a survivor](deploy.md#recover-from-a-survivor)',
+  'cluster restart': '[Restart or reboot](deploy.md#restart-or-reboot)',
   'cluster restore': '[Restore the cluster](deploy.md#restore-the-cluster)',
+  completion: '`kontikictl completion --help` for the line that each shell needs',
   doctor: '[Diagnosing a cluster](doctor.md)',
   history: '[Undo a change](../guides/undo-a-change.md)',
   'kv export': '[Export](import-export.md#export)',
   'kv import': '[What an import does](import-export.md#what-an-import-does)',
   'kv restore': '[Undo a change](../guides/undo-a-change.md#on-the-command-line)',
+  'kv undo': '[Undo a change](../guides/undo-a-change.md#on-the-command-line)',
   'member rebuild': '[Rebuilding a member](membership.md#rebuilding-a-member)',
   'quota set': '[Quotas by prefix](quotas.md)',
 };
@@ -39,14 +42,15 @@ export function commandReference(): string {
   return `${[
     '# Commands of kontikictl',
     '<!-- Generated from apps/ctl/src/commands: change the tables there, then run `vitest -u`. -->',
-    'This page lists every command and flag. They match `etcdctl` and `etcdutl` 3.7, with\n' +
-      '[some additions](../../apps/ctl/README.md#beyond-etcds-tools). A flag without a type is a boolean. The guides and\n' +
-      '`--help` have examples.',
+    'This page lists every command and flag. `kontikictl` has the commands of `etcdctl` and `etcdutl` 3.7, and\n' +
+      '[adds its own](../../apps/ctl/README.md#beyond-etcds-tools). Some commands, such as `del` and `snapshot restore`,\n' +
+      '[behave differently](../coming-from/etcd.md#differences-that-protect-you). A flag without a type is a boolean. The\n' +
+      'guides and `--help` have examples.',
     '## Global flags',
     'Each global flag can also be set by an environment variable, such as `ETCDCTL_ENDPOINTS` for `--endpoints`.',
     flagTable(GLOBAL_FLAGS),
     `## ${COMMON}`,
-    'Several commands share these flags. Each command lists the ones that it accepts.',
+    'Several commands share these flags. Each command lists the ones that it accepts, with `--s3-*` for all S3 flags.',
     flagTable(common),
     ...sections,
   ].join('\n\n')}\n`;
@@ -74,13 +78,18 @@ function describe(command: Command, parents: readonly string[], described: Map<s
   const usage = usageOf(command, parents);
   const children = (command.commands ?? []).toSorted(byName);
   const rows = children.filter(isBrief).map((child) => [`\`${usageOf(child, path)}\``, escapeMarkdown(textOf(child))]);
+  const sections = (): readonly string[] =>
+    children.filter((child) => !isBrief(child)).flatMap((child) => describe(child, path, described));
+  // A command that only groups others has nothing to add to their sections.
+  const isOnlyGroup = children.length > 0 && rows.length === 0 && flagsOf(command).length === 0;
+  if (isOnlyGroup && EXPLAINED_IN[path.join(' ')] === undefined) return sections();
   return [
     `### ${path.join(' ')}`,
     ...(command.load === undefined || usage === path.join(' ') ? [] : [`\`${usage}\``]),
     ...explain(command, EXPLAINED_IN[path.join(' ')]),
     ...describeFlags(flagsOf(command), path.join(' '), described),
     ...(rows.length === 0 ? [] : [table('Command', rows)]),
-    ...children.filter((child) => !isBrief(child)).flatMap((child) => describe(child, path, described)),
+    ...sections(),
   ];
 }
 
@@ -127,7 +136,7 @@ function flagsOf({ flags = [], sharedFlags = [] }: Command): readonly Flag[] {
 }
 
 function namesOf(flags: readonly Flag[]): string {
-  return flags.map(({ name }) => `\`--${name}\``).join(', ');
+  return [...new Set(flags.map(({ name }) => `\`--${name.replace(/^s3-.*/, 's3-*')}\``))].join(', ');
 }
 
 function flagTable(flags: readonly Flag[]): string {

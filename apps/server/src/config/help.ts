@@ -14,6 +14,9 @@ const GROUPS: readonly FlagGroup[] = [
   'Process',
 ];
 
+/** Flags that behave differently if their default value is given, so that no value can be shown as the default. */
+export const UNSET_BY_DEFAULT: ReadonlySet<string> = new Set(['rejoin', 'cors', 'host-whitelist']);
+
 /** The flags of one group, in the order of their table. */
 export function flagsByGroup(): readonly (readonly [FlagGroup, readonly (readonly [string, Flag<unknown>])[]])[] {
   const all = Object.entries(FLAGS) as [string, Flag<unknown>][];
@@ -37,7 +40,8 @@ export function helpText(): string {
   ];
   for (const [group, flags] of flagsByGroup()) {
     lines.push('', `${group}:`);
-    for (const [name, { defaultValue, help }] of flags) lines.push(`  --${name} '${defaultValue}'`, `    ${help}.`);
+    for (const [name, { defaultValue, help }] of flags)
+      lines.push(`  --${name} ${UNSET_BY_DEFAULT.has(name) ? '(unset)' : `'${defaultValue}'`}`, `    ${help}.`);
   }
   lines.push('', 'Flags of etcd that are accepted with any value and have no effect:');
   for (const [name, { defaultValue, help }] of flagsWithoutEffect)

@@ -3,6 +3,8 @@ import { METRICS, PROCESS_METRICS } from './metric-table.js';
 
 /** Generates docs/reference/metrics.md from the table of metrics. */
 export function metricsReference(): string {
+  const updated = METRICS.filter(({ idle }) => idle === undefined);
+  const isForDebugging = ({ name }: MetricSpec): boolean => name.startsWith('etcd_debugging_');
   return `${[
     '# Metrics of kontikid',
     '',
@@ -17,7 +19,13 @@ export function metricsReference(): string {
     'Labels are shown in braces. A metric without labels starts at 0, and a metric with labels appears when it is',
     'first used. The `grpc_server_` counters start at 0 for every method.',
     '',
-    ...table(METRICS.filter(({ idle }) => idle === undefined)),
+    ...table(updated.filter((spec) => !isForDebugging(spec))),
+    '',
+    '## Debugging metrics',
+    '',
+    'The output of `/metrics` has the type and meaning of each:',
+    '',
+    ...list(updated.filter(isForDebugging)),
     '',
     '## Metrics that stay at 0',
     '',
@@ -28,9 +36,10 @@ export function metricsReference(): string {
     '',
     '## Process metrics',
     '',
-    'File descriptors and address space are available only on Linux. There are no `go_` metrics.',
+    'The delays of the event loop cover the time since the last scrape, and the network counters cover the whole network',
+    'namespace. File descriptors and address space are available only on Linux. There are no `go_` metrics.',
     '',
-    ...table(PROCESS_METRICS),
+    ...list(PROCESS_METRICS),
   ].join('\n')}\n`;
 }
 
@@ -41,6 +50,10 @@ function idleList(specs: readonly MetricSpec[]): readonly string[] {
     `- ${reason[0]!.toUpperCase()}${reason.slice(1)}:`,
     ...specs.filter(({ idle }) => idle === reason).map((spec) => `  ${nameOf(spec)}`),
   ]);
+}
+
+function list(specs: readonly MetricSpec[]): readonly string[] {
+  return specs.map((spec) => `- ${nameOf(spec)}`).toSorted();
 }
 
 function table(specs: readonly MetricSpec[]): readonly string[] {
