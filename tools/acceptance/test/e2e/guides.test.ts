@@ -32,6 +32,7 @@ const ONLY_THOROUGH = [
   'move-out-to-etcd.md',
   'proxies.md',
   'read-replicas.md',
+  'set-up-with-flags.md',
   'short-lived-certificates.md',
 ];
 
