@@ -9,7 +9,7 @@ const GO_BACK =
 
 export const UNUSED_RESTORE: string =
   'the value `restore` of the chart is set, but this volume has data, so nothing is restored. If that is the data you ' +
-  'want, remove the value. Otherwise see "Recovery" in docs/guides/deploy.md';
+  'want, remove the value. Otherwise see docs/guides/recover-with-helm.md';
 
 /** Why a member runs although its pod is terminated. */
 export const STAY_REASONS: Readonly<Record<StayReason, string>> = {

@@ -40,7 +40,7 @@ spec: {{- $.Files.Get "files/rules.yml" | trim | nindent 2 }}
           annotations:
             summary: Prometheus finds no member of cluster {{ $cluster }}
             description: All pods are Pending or deleted, or Prometheus does not select the ServiceMonitor.
-            guide: docs/guides/deploy.md#missing-pods
+            guide: docs/guides/helm.md#missing-pods
     {{- end }}
 ---
 {{- end }}
