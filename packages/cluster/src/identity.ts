@@ -1,5 +1,6 @@
 /*
- * The random identity of a cluster, and how a member that lacks it gets it. See docs/decisions/0036-cluster-identity.md.
+ * The random identity of a cluster, and how a member that lacks it gets it.
+ * See docs/decisions/README.md#cluster-identity.
  */
 import type { Random } from '@kontiki/std';
 

@@ -1,6 +1,6 @@
 /*
  * Decides whether a peer with the same cluster id belongs to the same cluster, and what its existence says about the
- * data of this member. See docs/decisions/0036-cluster-identity.md.
+ * data of this member. See docs/decisions/README.md#cluster-identity.
  */
 import { EMPTY_ORIGIN, isRestoredOrigin, originOfIdentity, UNKNOWN_ORIGIN } from './identity.js';
 

@@ -32,7 +32,7 @@ export interface StreamRequestOptions {
  * Sends a GET request on a connection of its own, for a response that does not end.
  *
  * Node's `http` passes each part of a response through its parser and two streams. With it on both ends, a put costs a
- * follower about 15 % more CPU time (docs/decisions, 0012).
+ * follower about 15 % more CPU time (docs/decisions/README.md#the-peer-protocol).
  */
 export function requestStream(
   connect: Connect,

@@ -17,7 +17,7 @@ const PARSERS = ['dot-properties', 'papaparse', 'smol-toml', 'yaml'];
 
 /**
  * All external runtime dependencies, including indirect ones. Adding one requires a decision according to
- * docs/decisions/0006. Packages that are not listed have no dependencies.
+ * docs/decisions/README.md#runtime-dependencies. Packages that are not listed have no dependencies.
  */
 const ALLOWED: Readonly<Record<string, readonly string[]>> = {
   'apps/console': [

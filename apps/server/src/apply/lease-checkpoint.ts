@@ -4,7 +4,7 @@
  *
  * A countdown is safe only if every renewal since has removed it on this member. So countdowns belong to a series,
  * which a member has either completely or not at all, and which ends at the first sign of a gap: see
- * `docs/decisions/0037-lease-countdowns.md`.
+ * `docs/internals/raft.md#lease-countdowns`.
  */
 import { encodeRequest, headerOf } from '@kontiki/datadir';
 import type { internal, rpc } from '@kontiki/proto';

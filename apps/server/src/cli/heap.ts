@@ -1,5 +1,5 @@
 /*
- * The settings of V8 that a member changes. Their reasons are in docs/decisions/0029-memory-and-the-heap.md.
+ * The settings of V8 that a member changes. See docs/decisions/README.md#the-memory-budget.
  */
 import { constants, PerformanceObserver } from 'node:perf_hooks';
 import { getHeapSpaceStatistics, getHeapStatistics, setFlagsFromString } from 'node:v8';

@@ -1,4 +1,7 @@
-/* How much memory a member may spend on values that are read repeatedly. See docs/decisions/0029-memory-and-the-heap.md. */
+/*
+ * How much memory a member may spend on values that are read repeatedly.
+ * See docs/decisions/README.md#the-memory-budget.
+ */
 
 const MIB = 2 ** 20;
 

@@ -25,7 +25,7 @@ export function identityReportOf({ consensus, membership }: Identified): Identit
 
 /**
  * Gets the cluster's identity whenever this member lacks it: after an upgrade, a move from etcd, or a snapshot from a
- * leader that has none. See docs/decisions/0036-cluster-identity.md.
+ * leader that has none. See docs/decisions/README.md#cluster-identity.
  */
 export function acquireIdentity({ options, dependencies, onStop }: RecoveryContext, member: Identified): void {
   const { clock, random, remote } = dependencies;

@@ -30,7 +30,7 @@ export type Resend = (range: SentRange, entries: readonly Uint8Array[]) => numbe
 
 /**
  * Proposals that wait for their outcome, and what becomes of them when the leader changes. The safety argument for
- * retries is in `docs/decisions/0032-retrying-lost-proposals.md`.
+ * retries is in `docs/internals/raft.md#lost-proposals`.
  */
 export class SentProposals {
   readonly #electionTicks: number;

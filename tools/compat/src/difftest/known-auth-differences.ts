@@ -1,4 +1,4 @@
-/** The known differences for permissions; see `docs/decisions/0016-who-may-do-what.md`. */
+/** The known differences for permissions; see `docs/decisions/README.md#access-control`. */
 import { type Answer, isRecord } from './answer.js';
 import type { KnownDifference } from './known-difference.js';
 import type { Operation } from './operation.js';
