@@ -101,9 +101,9 @@ export function findKontiki(env: NodeJS.ProcessEnv = process.env): string | unde
   return existsSync(main) ? main : undefined;
 }
 
-/** Finds the `main.js` of the previous release, which `tools/setup/install-release.sh` built. */
-export function findEarlierKontiki(): string | undefined {
-  const installed = join(repositoryRoot, '.setup', 'release', '0.6.0');
+/** Finds the `main.js` of a release that `tools/setup/install-release.sh` built, by default of the previous one. */
+export function findEarlierKontiki(version: '0.6.0' | '0.7.0' = '0.7.0'): string | undefined {
+  const installed = join(repositoryRoot, '.setup', 'release', version);
   return existsSync(join(installed, '.pins')) ? join(installed, 'dist', 'main.js') : undefined;
 }
 

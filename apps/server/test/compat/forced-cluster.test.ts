@@ -11,7 +11,7 @@ import {
 } from '@kontiki-tools/harness';
 import { expect, it, onTestFinished } from 'vitest';
 
-const [etcd, earlier] = [findEtcdOf('3.7'), findEarlierKontiki()];
+const [etcd, earlier] = [findEtcdOf('3.7'), findEarlierKontiki('0.6.0')];
 const OTHERS: readonly MemberSettings[] = [
   { kind: 'etcd', etcd },
   { kind: 'kontiki', kontiki: earlier! },

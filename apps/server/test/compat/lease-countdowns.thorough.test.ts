@@ -18,7 +18,7 @@ const TTL = 3600;
 /** A lease gets its countdown after 310 s. Real processes have no faster clock, so all scenarios wait together. */
 const IDLE_SECONDS = 320;
 const CURRENT: ServerOptions = { kind: 'kontiki' };
-const earlier = findEarlierKontiki();
+const earlier = findEarlierKontiki('0.6.0');
 const etcds = (['3.5', '3.6', '3.7'] as const).map((version) => findEtcdOf(version));
 
 /** Members whose programs can be replaced, with the leases 1 and 2. The first member leads while these become idle. */

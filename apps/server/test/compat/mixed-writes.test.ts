@@ -30,7 +30,7 @@ const OTHERS: readonly { name: string; settings: MemberSettings | undefined }[] 
   etcdOf('3.5'),
   ...(IS_THOROUGH ? [etcdOf('3.6')] : []),
   etcdOf('3.7'),
-  { name: 'Kontiki 0.6.0', settings: kontiki === undefined ? undefined : { kontiki, flags: OWN_FLAGS } },
+  { name: 'the previous release', settings: kontiki === undefined ? undefined : { kontiki, flags: OWN_FLAGS } },
 ];
 const RUNS = IS_THOROUGH ? 120 : 30;
 const bytes = (text: string): Uint8Array => Buffer.from(text);

@@ -166,7 +166,7 @@ it.skipIf(etcd36 === undefined || etcd37 === undefined)(
 );
 
 it.skipIf(earlier === undefined)(
-  'a cluster of 0.6.0 is upgraded and rolled back under load, and loses no write and no lease',
+  'a cluster of the previous release is upgraded and rolled back under load, and loses no write and no lease',
   async () => {
     const old: ServerOptions = { kind: 'kontiki', kontiki: earlier! };
     await startCluster([old, old, old]);

@@ -113,7 +113,7 @@ it('it refuses clients while a leader that runs etcd calls it', async ({ skip })
 });
 
 it('a directory that release 0.6.0 has run serves beside the others', async ({ skip }) => {
-  const kontiki = findEarlierKontiki();
+  const kontiki = findEarlierKontiki('0.6.0');
   skip(kontiki === undefined);
   const { first, others, createAt } = await createMembers();
   await startAll(others);
