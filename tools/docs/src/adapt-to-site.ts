@@ -38,6 +38,7 @@ function adapt(tokens: Token[], file: string, pages: readonly RepositoryPage[]):
   for (const [i, token] of tokens.entries()) {
     // A flag would otherwise be broken at its hyphens.
     if (token.type === 'code_inline' && /^--?[\w-]+$/.test(token.content)) token.attrSet('class', 'flag');
+    if (token.type === 'code_inline' && token.content.includes('{{')) token.attrSet('v-pre', '');
     if (token.type === 'link_open') {
       const target = token.attrGet('href') ?? '';
       if (target.startsWith('#') || isExternal(target)) continue;

@@ -44,6 +44,8 @@ async function buildReference(name: string, { base, site }: ReferenceOptions): P
     navigationLinks: { Documentation: base },
     // Links are checked everywhere. Only the client comments every member and exports every type that it mentions.
     validation: { notDocumented: name === 'client', notExported: name === 'client' },
+    // That type only selects an overload.
+    intentionallyNotExported: name === 'client' ? ['IfJsonChanges'] : [],
   });
   // Only what the entry points import is compiled.
   app.options.setCompilerOptions([...specifiers.keys()], app.options.getCompilerOptions(app.logger), undefined);

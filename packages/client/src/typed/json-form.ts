@@ -6,7 +6,10 @@ export type JsonForm<T, IsInput extends boolean = false> = unknown extends T
   ? T
   : T extends string | number | boolean | bigint | null | undefined
     ? T
-    : T extends { toJSON(): infer Converted }
+    : T extends {
+          /** As `JSON.stringify` calls it. */
+          toJSON(): infer Converted;
+        }
       ? Converted | (IsInput extends true ? T : never)
       : T extends (...args: never) => unknown
         ? undefined | (IsInput extends true ? T : never)
