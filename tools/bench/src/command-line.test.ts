@@ -21,7 +21,7 @@ describe('the command line', () => {
     expect(all.servers).toEqual(['kontiki', 'etcd']);
     expect(all.suite?.page).toBe('README.md');
     expect(all.only[0]?.setup?.volume).toBeDefined();
-    expect(names('--suite', 'large')).toEqual(['large', 'stalls']);
+    expect(names('--suite', 'large')).toEqual(['large', 'stalls', 'size-10gb']);
     expect(all.save).toBe(false);
   });
 

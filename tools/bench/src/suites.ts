@@ -21,7 +21,7 @@ export interface Suite {
 /** A suite is stopped then. What it has finished is kept. */
 export const MAX_SUITE_MINUTES = 75;
 
-export const SUITES: Readonly<Record<'main' | 'large' | 'sizes', Suite>> = {
+export const SUITES: Readonly<Record<'main' | 'large', Suite>> = {
   main: {
     title: 'Benchmarks',
     command: 'npm run bench -- --save',
@@ -51,18 +51,11 @@ export const SUITES: Readonly<Record<'main' | 'large' | 'sizes', Suite>> = {
     command: 'npm run bench -- --suite large --save',
     page: 'large.md',
     hasHeadline: false,
-    seconds: { large: 55, stalls: 50 },
-  },
-  sizes: {
-    title: 'Ten gigabytes',
-    command: 'npm run bench -- --suite sizes --save',
-    page: 'sizes.md',
-    hasHeadline: false,
     conditions:
-      "one member with a quota of 256 GiB, and each server's own tools; the page cache is not dropped between the " +
+      "`size-10gb` has a quota of 256 GiB, and uses each server's own tools; the page cache is not dropped between the " +
       "steps; etcd's RSS includes the pages of its mapped database file, which the system can reclaim",
     hasNoRepeats: true,
-    seconds: { 'size-1gb': 35, 'size-10gb': 330 },
+    seconds: { large: 55, stalls: 50, 'size-10gb': 330 },
   },
 };
 

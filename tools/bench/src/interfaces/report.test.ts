@@ -18,8 +18,13 @@ it('shows the ratio and both times, and no time after a failure', () => {
 it('lists the workloads of sweeps that are behind, worst first, below one heading', () => {
   const sweepOf = (behind: Record<string, number>): Section =>
     sectionOf(undefined, { oursMs: 1, theirsMs: 2, behind: new Map(Object.entries(behind)) });
-  const { rows } = tableOf([sweepOf({ a: 1.1, b: 2 }), sweepOf({})]);
-  expect(rows.slice(1).map(([, cell]) => cell)).toEqual(['**1 key**', 'b 2.00x, a 1.10x', 'none']);
+  const { rows } = tableOf([sweepOf({ a: 1.1, b: 2 }), sweepOf({}), sweepOf({ a: 2, b: 3, c: 4, d: 5 })]);
+  expect(rows.slice(1).map(([, cell]) => cell)).toEqual([
+    '**1 key**',
+    'b 2.00x, a 1.10x',
+    'none',
+    'd 5.00x, c 4.00x, b 3.00x, and 1 more',
+  ]);
 });
 
 it('replaces the figures of a page, and keeps its causes', () => {

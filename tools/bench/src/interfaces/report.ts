@@ -42,9 +42,13 @@ function cellOf(result: Times | Error | undefined): string {
   return `${ratio(oursMs / theirsMs)} (${figure(oursMs)}/${figure(theirsMs)})`;
 }
 
+const NAMED_WORKLOADS = 3;
+
 function behindText(behind: ReadonlyMap<string, number>): string {
   const worstFirst = [...behind].sort(([, a], [, b]) => b - a);
-  return worstFirst.map(([workload, value]) => `${workload} ${ratio(value)}`).join(', ') || 'none';
+  const named = worstFirst.slice(0, NAMED_WORKLOADS).map(([workload, value]) => `${workload} ${ratio(value)}`);
+  const more = behind.size - named.length;
+  return (more > 0 ? `${named.join(', ')}, and ${more} more` : named.join(', ')) || 'none';
 }
 
 export function failuresIn(sections: readonly Section[]): string[] {

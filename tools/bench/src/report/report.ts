@@ -71,7 +71,7 @@ function pageOf(report: Report, suite: Suite): string {
     ...(isMain
       ? [
           INTRODUCTION,
-          `Other pages: ${links},\n[the server](server.md) in other situations, [every interface](interfaces.md), and [the packages](packages.md).`,
+          `Other pages: ${links},\n[every interface](interfaces.md), and [further measurements](server.md) of the server and the packages.`,
         ]
       : [`The [main page](${SUITES.main.page}) explains the tables, and has the limits of the machine.`]),
     ...sectionsOf(isMain ? report : { ...report, limits: [] }).flatMap(({ title, tables }) => [
@@ -118,7 +118,7 @@ function sectionsOf({ compared, limits, shape }: Report): readonly Section[] {
   const kubernetes = `Kubernetes' traffic is measured for ${steadySeconds} s, after a warm-up of ${writes} writes.`;
   const saturating =
     `Requests at the highest rate are measured for about ${seconds} s after a warm-up, on ${connections} connections ` +
-    `with ${streams} requests in flight on each, or one list.`;
+    `with ${streams} requests in flight on each, or one list. CPU time and memory are those of all members together.`;
   const tableOf = (each: Summary): Table => ({ ...ownTable(each), conditions: each.load.conditions?.(shape) });
   const isSecure = ({ load }: Summary): boolean => load.name === everyday.name;
   const sections: readonly Section[] = [

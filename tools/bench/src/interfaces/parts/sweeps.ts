@@ -10,7 +10,6 @@ const RUNS = 2;
 /** By name: the scale, and the other options of `bench sweep`. */
 const SWEEPS: Readonly<Record<string, readonly [number, string]>> = {
   'three-members': [0.5, '--members 3'],
-  secure: [0.25, '--members 3 --tls --logins'],
   'grpc-proxy': [0.25, '--via grpc-proxy'],
   gateway: [0.25, '--via gateway'],
   'grpc-js': [0.25, '--grpc-engine grpc-js'],
