@@ -14,7 +14,7 @@ import { insertBefore, withRevocationChecks } from './leaked-credential-checks.j
 /** It only ends a guide that hangs: on a busy machine, a guide takes several times as long as usual. */
 const timeoutMs = 560_000;
 /** Their commands need Kubernetes or Docker. The `chart-…` scenarios of tools/compat and image.test.ts cover them. */
-const NEED_CONTAINERS = ['recover-with-helm.md', 'deploy.md'];
+const NEED_CONTAINERS = ['recover-with-helm.md', 'docker.md'];
 /** Its section on backups is run by the guide to backups. The tests of apps/ctl cover its other commands. */
 const UNDO = 'undo-a-change.md';
 /** It is run as the beginning of another guide, which saves starting a cluster. */
