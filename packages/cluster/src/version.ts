@@ -8,7 +8,7 @@ export const ETCD_VERSION = '3.7.5';
 export const CLUSTER_VERSION_UNDECIDED = 'not_decided';
 
 /** Kontiki's own version. A test checks that it is equal to that in package.json. */
-export const KONTIKI_VERSION = '0.7.0';
+export const KONTIKI_VERSION = '0.8.0';
 
 /** A version without its patch level, which has no influence on compatibility. */
 export interface MinorVersion {

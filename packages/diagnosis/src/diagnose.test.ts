@@ -127,6 +127,7 @@ it.each<[string, Changes]>([
   ['security-advisories', { all: { kontikiVersion: '0.4.0' } }],
   ['security-advisories', { all: { kontikiVersion: '0.5.0' } }],
   ['security-advisories', { all: { kontikiVersion: '0.6.0' } }],
+  ['security-advisories', { all: { kontikiVersion: '0.7.0' } }],
   ['clock-skew', { all: { clockOffsetMs: [0, 1000] }, c: { clockOffsetMs: [60_000, 61_000] } }],
   ['certificate-expiring', { c: validFor(-363, 2) }],
   ['certificate-expiring', { c: validFor(-3471, 179, 'ca') }],
@@ -362,14 +363,14 @@ it('shows warnings and differing settings, which need no action by themselves', 
 
 it.each([
   ['', 'move-in-from-etcd.md'],
-  ['0.8.0', 'upgrade.md'],
+  ['0.9.0', 'upgrade.md'],
 ])('links the right guide for a member with the Kontiki version %j', (kontikiVersion, page) => {
-  const { findings } = diagnoseWith({ all: { kontikiVersion: '0.7.0' }, c: { kontikiVersion } });
+  const { findings } = diagnoseWith({ all: { kontikiVersion: '0.8.0' }, c: { kontikiVersion } });
   expect(findings.find(({ rule }) => rule === 'mixed-versions')?.guide).toContain(page);
 });
 
 it('names keys of the configuration file to members that ignore flags', () => {
-  const [all, file] = [{ ...full, kontikiVersion: '0.7.0' }, { configFile: '/etc/k.yml' }];
+  const [all, file] = [{ ...full, kontikiVersion: '0.8.0' }, { configFile: '/etc/k.yml' }];
   const remedy = remedyOf({ all: { ...all, ...file } });
   expect(remedy).toMatch(/auto-compaction-retention: 1h.*a: \/etc\/k.yml/);
   expect(remedy).not.toMatch(/--auto-compaction|--quota/);
@@ -385,7 +386,7 @@ it('lets no server of another machine join through localhost', () => {
   expect(JSON.stringify(finding)).toMatch(/member update a --peer-urls=NEW_PEER_URL.*--listen-peer-urls.*member add/);
 });
 
-const withFile: Change = { kontikiVersion: '0.7.0', configFile: '/etc/k.yml' };
+const withFile: Change = { kontikiVersion: '0.8.0', configFile: '/etc/k.yml' };
 
 it.each(['kontikictl cert renew FILE --ca-cert CA_FILE --ca-key CA_KEY --add-host a', 'Pass --a-future-flag=1'])(
   'does not take the flags in "%s" for settings',

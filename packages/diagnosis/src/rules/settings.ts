@@ -4,7 +4,7 @@ import type { Finding } from '../finding.js';
 import { versionOf } from './text.js';
 
 const MAX_CLOCK_SKEW_MS = 1000;
-const RELEASES_WITH_ADVISORIES: readonly string[] = ['0.1.0', '0.2.0', '0.3.0', '0.4.0', '0.5.0', '0.6.0'];
+const RELEASES_WITH_ADVISORIES: readonly string[] = ['0.1.0', '0.2.0', '0.3.0', '0.4.0', '0.5.0', '0.6.0', '0.7.0'];
 
 /** Finds members that differ in version or time, or have a dangerous flag. */
 export function* checkSettings({ running, members }: Cluster): Iterable<Finding> {
