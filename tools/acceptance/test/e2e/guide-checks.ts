@@ -82,7 +82,7 @@ for i in 1 2 3 4 9; do test "$(ssh 10.0.0.$i 'cat ~/.ssh/authorized_keys' | grep
   'upgrade.md': {
     '[Install](../install.md) the new': NEW_PACKAGE,
     '## Roll back': `${allRun(2)}\nkontikictl snapshot status cluster/before-upgrade.db --identity-file cluster/backup.key`,
-    '## From 0.5.0 or earlier': `rm kontiki_2_all.deb && mv earlier.deb kontiki_1_all.deb
+    '## Without a cluster folder': `rm kontiki_2_all.deb && mv earlier.deb kontiki_1_all.deb
 ${new Runbook('docs/guides/upgrade.md').code('--allow-downgrade')}
 ${allRun(1)}`,
   },
