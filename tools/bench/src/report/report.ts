@@ -118,7 +118,8 @@ function sectionsOf({ compared, limits, shape }: Report): readonly Section[] {
   const kubernetes = `Kubernetes' traffic is measured for ${steadySeconds} s, after a warm-up of ${writes} writes.`;
   const saturating =
     `Requests at the highest rate are measured for about ${seconds} s after a warm-up, on ${connections} connections ` +
-    `with ${streams} requests in flight on each, or one list. CPU time and memory are those of all members together.`;
+    `with ${streams} requests in flight on each, or one list. Loads have one member unless they name more, and CPU ` +
+    'time and memory are those of all members together.';
   const tableOf = (each: Summary): Table => ({ ...ownTable(each), conditions: each.load.conditions?.(shape) });
   const isSecure = ({ load }: Summary): boolean => load.name === everyday.name;
   const sections: readonly Section[] = [
