@@ -36,7 +36,7 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
     imports: `import { startRaftLevel } from '@kontiki/raft/level';`,
     body: `
       const store = new Level(directory + '/store');
-      const db = await startRaftLevel({ id: 1n, peers: { 1: peers[1] }, directory: directory + '/raft', store, exclusive: true });
+      const db = await startRaftLevel({ id: 1n, peers: { 1: peers[1] }, directory: directory + '/raft', store });
       await db.put('zoë', 'here');
       assert.equal(await db.get('zoë'), 'here');
       await db.close();
@@ -47,7 +47,7 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
     imports: `import { ReplicatedLevel } from '@kontiki/raft/abstract-level';`,
     body: `
       const store = new Level(directory + '/store');
-      const db = new ReplicatedLevel({ id: 1n, peers: { 1: peers[1] }, directory: directory + '/raft', store });
+      const db = new ReplicatedLevel({ id: 1n, peers: { 1: peers[1] }, directory: directory + '/raft', store, exclusive: true });
       await db.sublevel('users').put('zoë', 'here');
       assert.equal(String(await db.iterator().all()), '!users!zoë,here');
       await db.close();`,
