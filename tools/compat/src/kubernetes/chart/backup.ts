@@ -20,7 +20,7 @@ const COMPACTION_SECONDS = 90;
 /** The service and the watch of the test may each be this late, when their member has stopped. */
 const MAX_LAG_MS = 15_000;
 
-type Tls = Identity & { readonly ca: string };
+type Tls = Pick<Identity, 'cert' | 'key'> & { readonly ca: string };
 
 interface Options {
   /** At which pods reach this process. */
@@ -34,7 +34,7 @@ export async function backUpControlPlane(context: Context, { nodeAddress, restor
   const { kubelet, workspace, step } = context;
   const authority = await Authority.create('chart');
   const identity = await authority.issue({ names: [`*.${DOMAIN}`], addresses: ['127.0.0.1'] });
-  const tls = { ...identity, ca: authority.certificate };
+  const tls = { cert: identity.cert, key: identity.key, ca: authority.certificate };
   const [ca, cert, key] = (['ca', 'cert', 'key'] as const).map((name) => workspace.write(`chart.${name}`, tls[name]));
   const endpoints = await Promise.all(
     MEMBERS.map((name) => forward('127.0.0.1', () => ({ host: kubelet.pod(name).address, port: 2379 }))),
