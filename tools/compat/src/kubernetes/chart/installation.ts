@@ -45,6 +45,12 @@ export class Installation {
     return this.#context.plane.helm(findHelm()!, command, 'kontiki', chart, ...this.#flags, `--set=${settings}`);
   }
 
+  /** An upgrade that also sets the fields that others have changed. */
+  forceUpgrade(settings: string): Promise<string> {
+    const flags = [...this.#flags, `--set=${settings}`, '--force-conflicts'];
+    return this.#context.plane.helm(findHelm()!, 'upgrade', 'kontiki', CHART, ...flags);
+  }
+
   async rollback(revision: number): Promise<void> {
     await this.#context.plane.helm(findHelm()!, 'rollback', 'kontiki', `${revision}`, `--namespace=${NAMESPACE}`);
   }

@@ -80,7 +80,8 @@ export async function shrinkWithMishaps(context: Context, network: PodNetwork): 
   });
   for (const members of [3, 1]) {
     await step(`with the API server, to ${members}`, async () => {
-      await release.helm('upgrade', `members=${members}`);
+      // A member has scaled the StatefulSet, so the guide's remedy for Helm's conflict applies.
+      await release.forceUpgrade(`members=${members}`);
       return release.verify(members);
     });
   }
