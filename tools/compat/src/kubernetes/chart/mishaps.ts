@@ -78,13 +78,12 @@ export async function shrinkWithMishaps(context: Context, network: PodNetwork): 
     blockApiServer(false);
     return release.verify(1);
   });
-  for (const members of [3, 1]) {
-    await step(`with the API server, to ${members}`, async () => {
-      // A member has scaled the StatefulSet, so the guide's remedy for Helm's conflict applies.
-      await release.forceUpgrade(`members=${members}`);
-      return release.verify(members);
-    });
-  }
+  await step("a member has scaled the StatefulSet, so an upgrade to 3 needs the guide's remedy", async () => {
+    await assert.rejects(release.helm('upgrade', 'members=3'), /conflict.*\.spec\.replicas/);
+    await release.forceUpgrade('members=3');
+    return release.verify(3);
+  });
+  await step('with the API server, to 1', () => release.helm('upgrade', 'members=1').then(() => release.verify(1)));
   await step('the only volume is lost: the logs lead to the data of a removed member', async () => {
     await release.stopWriting();
     await release.loseVolumes(0);
