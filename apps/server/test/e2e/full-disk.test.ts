@@ -1,11 +1,12 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Client, findKontiki, ServerProcess, SmallDisk } from '@kontiki-tools/harness';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 
 const MEGABYTES = 200;
+const DISK_FULL = { details: expect.stringContaining('the disk of this member is full') };
 const ctl = join(import.meta.dirname, '../../../ctl/bin/kontikictl.js');
 const server = join(import.meta.dirname, '../../bin/kontikid.js');
 
@@ -33,6 +34,23 @@ describe.skipIf(findKontiki() === undefined || !SmallDisk.isPossible())('a membe
     disk?.unmount();
     rmSync(directory, { recursive: true, force: true });
   });
+
+  // A disk that a test fills must stay full. But a refused defragmentation continues once there is space, and the member frees the
+  // space of removed files in small steps. Both have ended before a test begins.
+  beforeEach(async () => {
+    disk.free();
+    await expect.poll(() => write(1), { timeout: 20_000 }).toBeUndefined();
+    expect(await defragment()).toMatchObject({ ok: true });
+    await expect.poll(bytesOfRemovedFiles, { timeout: 20_000 }).toBe(0);
+  });
+
+  function bytesOfRemovedFiles(): number {
+    const names = readdirSync(directory, { recursive: true, encoding: 'utf8' });
+    const namedBytes = names.reduce((sum, name) => sum + statSync(join(directory, name)).blocks * 512, 0);
+    return MEGABYTES * 2 ** 20 - disk.availableBytes - namedBytes;
+  }
+
+  const defragment = () => client.maintenance.defragment({}, { timeoutMs: 20_000 });
 
   /** Writes keys with large values until one is refused, at most `count`. @returns the error */
   async function write(count: number): Promise<string | undefined> {
@@ -62,7 +80,7 @@ describe.skipIf(findKontiki() === undefined || !SmallDisk.isPossible())('a membe
     await expect.poll(() => write(1), { timeout: 20_000 }).toBeUndefined();
     expect(await write(30)).toBeUndefined();
     await expectAllThere();
-    expect(member.log()).not.toContain('"fatal"');
+    expect(member.log(Infinity)).not.toContain('"fatal"');
   });
 
   it('serves reads after puts that copy more than it can write', async () => {
@@ -79,18 +97,11 @@ describe.skipIf(findKontiki() === undefined || !SmallDisk.isPossible())('a membe
   });
 
   it('saves backups elsewhere, and leaves no part of one on the full disk', async () => {
-    const timesFull = (): number => member.log().split('the disk is full: the member waits for space').length;
-    const before = timesFull();
-    // Repeated, because the member may free space meanwhile by removing old files.
-    const fillAndCommit = async (): Promise<number> => {
-      disk.fill();
-      // The log has allocated space for this write, the database has none.
-      await write(1);
-      // If an alarm came first and the write was refused, this is the commit that waits.
-      await client.maintenance.defragment({}, { timeoutMs: 20_000 });
-      return timesFull();
-    };
-    await expect.poll(fillAndCommit, { timeout: 20_000 }).toBeGreaterThan(before);
+    disk.fill();
+    // The log has allocated space for this write, the database has none.
+    await write(1);
+    // If an alarm came first and the write was refused, this is the commit that waits.
+    expect(await defragment()).toMatchObject(DISK_FULL);
     const save = (path: string): { status: number | null; stderr: string } =>
       spawnSync(process.execPath, [ctl, `--endpoints=${member.endpoint}`, 'snapshot', 'save', path], {
         encoding: 'utf8',
@@ -111,11 +122,8 @@ describe.skipIf(findKontiki() === undefined || !SmallDisk.isPossible())('a membe
   });
 
   it('survives a defragmentation, a stop and a start without space', async () => {
-    await expect.poll(() => write(1), { timeout: 20_000 }).toBeUndefined();
     disk.fill();
-    expect(await client.maintenance.defragment({}, { timeoutMs: 20_000 })).toMatchObject({
-      details: expect.stringContaining('the disk of this member is full'),
-    });
+    expect(await defragment()).toMatchObject(DISK_FULL);
     await expectAllThere();
     expect(await member.stop()).toMatchObject({ signal: 'SIGTERM' });
     member.launch();
